@@ -44,14 +44,19 @@ export function markAsTranslationKey(key: string): string {
   return TRANSLATION_KEY_PREFIX + key;
 }
 
-/** Formats a phrase as text. Values created by `markAsTranslationKey` are translated first. */
-export function formatPhrase(source: TranslatablePhrase, translate: TranslateFn): string {
-  const values: { [name: string]: string | number } = {};
-  for (const [name, value] of Object.entries(source.values ?? {})) {
+/** Translates the values that `markAsTranslationKey` created. */
+export function translateValues(
+  values: PhrasePlaceholderValues | undefined,
+  translate: TranslateFn,
+): PhrasePlaceholderValues {
+  return mapValues(values ?? {}, (value) => {
     const isKey = typeof value === 'string' && value.startsWith(TRANSLATION_KEY_PREFIX);
-    values[name] = isKey ? translate(value.slice(1), {}) : value;
-  }
-  return translate(source.key, values);
+    return isKey ? translate(value.slice(1), {}) : value;
+  });
+}
+
+export function formatPhrase(source: TranslatablePhrase, translate: TranslateFn): string {
+  return translate(source.key, translateValues(source.values, translate));
 }
 
 /** Puts a time before a sentence. The colon keeps it apart from a number that follows. */

@@ -98,8 +98,9 @@ export interface RuleDefinition<S = object, P = object> {
   /**
    * What the node does, in a few words, for its row in Steps: `vote[s|] for {{peers}}`. It takes the
    * caption's placeholders, and `peers`: the senders of the messages that the node handled in this
-   * way. `[one|many]` depends on the number of nodes. An object has a text for each of the caption's
-   * variants, and `other` for the rest.
+   * way. `[one|many]` depends on the number of nodes. `<ID {{id}}|IDs>` is a detail, and its summary
+   * for events that differ in it or, if it begins with "a" or "an", that one node repeats. An object
+   * has a text for each of the caption's variants, and `other` for the rest.
    */
   readonly row?: string | { readonly [variant: string]: string };
   /**

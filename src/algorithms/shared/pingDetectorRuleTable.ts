@@ -21,7 +21,7 @@ const withWait = (text: string): RuleCondition =>
       `${awaitingPong ? 'waiting' : 'not waiting'}; leader ${formatPseudocodeValue(leader)}`,
   );
 
-export function createPingRules(onPingDue: Pick<RuleDefinition, 'lines' | 'caption'>): {
+export function createPingRules(onPingDue: Pick<RuleDefinition, 'lines' | 'row' | 'caption'>): {
   readonly [id: string]: RuleDefinition;
 } {
   return {
@@ -30,12 +30,14 @@ export function createPingRules(onPingDue: Pick<RuleDefinition, 'lines' | 'capti
       ...DETECTOR,
       else: { of: 'PI3', if: withLeader('i does not follow another node') },
       lines: ['on PING, unless i follows another node: reply PONG'],
+      row: 'answer[s|] <a ping|pings>',
       caption: '{{node, Node}} replies to {{from, node}} with PONG to show that it is alive.',
     },
     PI3: {
       ...DETECTOR,
       if: withLeader('i follows another node'),
       lines: ['on PING, if i follows another node: do not reply'],
+      row: 'ignore[s|] <a ping|pings>',
       caption:
         '{{node, Node}} ignores the PING from {{from, node}}, because it now follows {{leader, node}} and is not the coordinator.',
     },
@@ -43,6 +45,7 @@ export function createPingRules(onPingDue: Pick<RuleDefinition, 'lines' | 'capti
       ...DETECTOR,
       if: withWait('i is waiting for a PONG from the leader'),
       lines: ['on PONG from leader: cancel pingWait'],
+      row: 'hear[s|] from {{peers}}',
       caption:
         '{{node, Node}} receives PONG from its coordinator, {{from, node}}, and remains a follower.',
     },
@@ -50,6 +53,7 @@ export function createPingRules(onPingDue: Pick<RuleDefinition, 'lines' | 'capti
       ...DETECTOR,
       else: { of: 'PO1', if: withWait('i is not waiting for a PONG from this node') },
       lines: ['on any other PONG: ignore it'],
+      row: 'ignore[s|] <a late PONG|late PONGs>',
       caption: '{{node, Node}} ignores a late PONG from {{from, node}}.',
     },
   };

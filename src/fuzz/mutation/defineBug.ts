@@ -30,7 +30,10 @@ import type { LayerMutation } from './mutationHelpers';
 interface BugDefinition<S, P> extends Omit<BugDescription, 'rules' | 'variants'> {
   /** The change to the candidates' handlers. The mutant tests use it too. */
   readonly mutate: LayerMutation;
-  /** Changes to the rule table, by rule ID. A change with `lines` replaces the rule's pseudocode. */
+  /**
+   * Changes to the rule table, by rule ID. A change with `lines` replaces the rule's pseudocode.
+   * The variants of a `row` are added to the correct rule's.
+   */
   readonly changes: { readonly [rule: string]: Partial<RuleDefinition<S, P>> };
   /** Replacements for the algorithm's texts that the bug makes untrue. */
   readonly texts?: { readonly [key: string]: string };
@@ -69,6 +72,7 @@ function listBugCaptionKeys(
   const correctTexts = buildCaptionTexts(correct);
   const unchanged = new Set(Object.values(correctTexts));
   return Object.entries(buildCaptionTexts(buggy))
+    .filter(([key]) => key.startsWith('say.'))
     .filter(([key, text]) => !unchanged.has(text) && !key.endsWith(UNAFFECTED_CASE))
     .filter(([key]) => !(key in correctTexts) || rules.includes(key.split('.')[1] ?? ''))
     .map(([key]) => key);

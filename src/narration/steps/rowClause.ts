@@ -1,63 +1,58 @@
 /** Says in a few words what one event's node does, as its rule's `row` has it. */
-import type { NodeId, Step } from '../../engine/protocol';
+import type { NodeId, Texts } from '../../engine/protocol';
 import { PLACEHOLDER } from '../../lib/textFormats';
-import { formatCommandEvent } from '../../session/commands/describeCommand';
 import type { RunView } from '../../session/types';
 import { describeEvent } from '../captions/stepCaptions';
+import { translateValues } from '../phraseFormat';
 import type { PhrasePlaceholderValues } from '../phraseFormat';
 import { createEventCache } from './eventCache';
+import { getGeneralRow } from './generalRows';
+import { isNodePlaceholder } from './rowTemplate';
 
 export interface RowClause {
-  /** Null if `template` is the whole text, as for a command. */
+  /** Null for a command, which `describeCommandRows` puts into words. */
   readonly node: NodeId | null;
-  /** The sender of the message that the node handled. */
-  readonly peer: NodeId | null;
+  /** Never contains a user's text, which is passed in `values`. */
   readonly template: string;
+  /** `peers` is the sender of the message that the node handled. */
   readonly values: PhrasePlaceholderValues;
   /** Equal for clauses that differ only in nodes. */
   readonly kind: string;
 }
 
-/** Tries `row.RULE.variant` and then `row.RULE` for the caption `say.RULE.variant`. */
-function findRuleTemplate({ algorithm }: RunView, captionKey: string): string | undefined {
-  const key = captionKey.replace(/(^|\.)say\./, '$1row.');
-  const { en } = algorithm.presentation.texts;
-  return key === captionKey ? undefined : (en[key] ?? en[key.replace(/\.[^.]+$/, '')]);
+/**
+ * Tries `row.RULE.variant` and then `row.RULE` for the caption `say.RULE.variant`, and
+ * `row.quiet.NAME` for the caption `quiet.NAME`.
+ */
+export function findRowTemplate(texts: Texts, captionKey: string): string | undefined {
+  const rowKey = captionKey.replace(/(^|\.)(?:say\.|(?=quiet\.))/, '$1row.');
+  if (rowKey === captionKey) return undefined;
+  const parts = rowKey.split('.');
+  return parts
+    .map((_, dropped) => texts[parts.slice(0, parts.length - dropped).join('.')])
+    .find((text) => text !== undefined);
 }
 
-const GENERAL_TEMPLATES: { readonly [kind in Step['event']['kind']]: string } = {
-  start: 'start[s|]',
-  restart: 'start[s|] again',
-  deliver: 'get[s|] {{message}}',
-  drop: 'miss[es|] {{message}}',
-  arrive: 'queue[s|] {{message}}',
-  timer: 'time[s|] out',
-  written: 'finish[es|] writing to disk',
-  request: 'get[s|] a request',
-  act: 'get[s|] a command',
-  command: 'resume[s|]',
-};
-
 function readRowClause(run: RunView, event: number): RowClause {
+  const { command, actor, message } = run.trace.event(event);
+  if (command !== null)
+    return { node: null, template: '', values: {}, kind: run.commands[command]?.command.do ?? '' };
   const step = run.step(event);
-  const { kind, command, actor, message } = step.event;
-  if (command !== null) {
-    const values = { text: formatCommandEvent(run, command) };
-    const name = run.commands[command]?.command.do ?? '';
-    return { node: null, peer: null, template: '{{text}}', values, kind: name };
-  }
+  const { en } = run.algorithm.presentation.texts;
   const caption = describeEvent(run, event);
-  const own = findRuleTemplate(run, caption.key);
-  const template = own ?? GENERAL_TEMPLATES[kind];
-  const values = own === undefined ? { message: step.message?.type ?? '' } : (caption.values ?? {});
+  const own = findRowTemplate(en, caption.key);
+  const row = own === undefined ? getGeneralRow(run, step, caption) : { ...caption, template: own };
+  const values: PhrasePlaceholderValues = {
+    ...translateValues(row.values, (key) => en[key] ?? key),
+    peers: step.from ?? '',
+  };
   const receiver = message === null ? undefined : run.trace.sent(message).to;
   return {
-    node: step.node ?? actor ?? receiver ?? String(caption.values?.['node']),
-    peer: step.from,
-    template,
+    node: receiver ?? step.node ?? actor ?? String(values['node']),
+    template: row.template,
     values,
-    kind: template.replaceAll(PLACEHOLDER, (all, name: string, format?: string) =>
-      format === 'node' || name === 'peers' ? all : String(values[name]),
+    kind: row.template.replaceAll(PLACEHOLDER, (all, name: string, format?: string) =>
+      isNodePlaceholder(name, format) ? '{{}}' : String(values[name] ?? all),
     ),
   };
 }

@@ -1,58 +1,96 @@
 /** Writes the text of a step's row: who did what, with one line for each thing done. */
-import type { NodeId } from '../../engine/protocol';
 import { groupBy } from '../../lib/collections/groupBy';
-import { formatNameList } from '../../lib/formatNameList';
-import { formatNode } from '../../lib/nodeNames';
-import { fillTemplate } from '../../lib/textFormats';
 import type { RunView } from '../../session/types';
+import { getRunHistory } from '../runHistoryIndex';
+import { describeCommandRows } from './commandRows';
 import { getRowClause } from './rowClause';
 import type { RowClause } from './rowClause';
+import { fillRowTemplate, formatNodes, getLineKey } from './rowTemplate';
+import { changesLeadership } from './stepList';
 import type { RunStep } from './stepList';
 
 export interface RowLine {
-  /** "n1", "Nodes 3 and 5" or "4 nodes". Empty for a command. */
+  /** "n1", "Nodes 3 and 5" or "4 nodes". Empty for a command, and for the count of omitted events. */
   readonly subject: string;
   readonly predicate: string;
 }
 
-/** More nodes are only counted. */
-const MAX_NAMED_NODES = 3;
+/** The events that one line tells. */
+type Line = readonly (RowClause & { readonly event: number })[];
 
-function formatNodes(
-  run: RunView,
-  nodes: readonly (NodeId | null)[],
-  noun: 'node' | 'Node',
-): string {
-  const ids = run.world.ids.filter((id) => nodes.includes(id));
-  return ids.length > MAX_NAMED_NODES
-    ? `${ids.length} nodes`
-    : formatNode(formatNameList(ids), noun);
+const MAX_LINES = 3;
+/** More lines of the same kind, such as votes for three candidates, are summarized in one. */
+const MAX_ALIKE_LINES = 2;
+
+const split = (line: Line, getKey: (clause: Line[number]) => string): readonly Line[] => [
+  ...groupBy(line, getKey).values(),
+];
+
+/** Splits a line until its details are true of each node: "n3 votes for n1", "n4 votes for n2". */
+function splitByDetails(run: RunView, line: Line): readonly Line[] {
+  const actions = split(line, (one) => `${one.node} ${getLineKey(one.template, one.values, true)}`);
+  const getText = (own: Line): string => {
+    const { template } = own[0]!;
+    // Without a node, no name becomes "itself". Without placeholders, only the count would differ.
+    const anonymous = own.map(({ values }) => ({ node: null, values }));
+    return template.includes('{{') ? fillRowTemplate(run.world.ids, template, anonymous) : '';
+  };
+  return [...groupBy(actions, getText).values()].map((alike) => alike.flat());
 }
 
-function fill({ template, values }: RowClause, count: number, peers: string): string {
-  const inflected = template.replaceAll(/\[([^|\]]*)\|([^\]]*)]/g, count > 1 ? '$2' : '$1');
-  return fillTemplate(inflected, { ...values, peers });
+function listLines(run: RunView, clauses: Line): readonly Line[] {
+  const summaries = split(clauses, ({ template, values }) => getLineKey(template, values, false));
+  let spare = MAX_LINES - summaries.length;
+  return summaries.flatMap((summary) => {
+    const detailed = spare > 0 ? splitByDetails(run, summary) : [summary];
+    if (detailed.length > MAX_ALIKE_LINES) return [summary];
+    spare -= detailed.length - 1;
+    return detailed;
+  });
+}
+
+const IMPORTANCE = { leadership: 3, change: 2, sending: 1, none: 0 };
+
+function getImportance(run: RunView, line: Line): number {
+  if (line.some(({ event }) => changesLeadership(run, event))) return IMPORTANCE.leadership;
+  if (line.some(({ event }) => getRunHistory(run).hasFacts(event))) return IMPORTANCE.change;
+  const sends = line.map(({ event }) => run.trace.event(event).sends);
+  return sends.some(([from, to]) => to > from) ? IMPORTANCE.sending : IMPORTANCE.none;
+}
+
+/** Leaves room for a line that counts the rest, but never omits a change of leadership. */
+function selectLines(run: RunView, lines: readonly Line[]): readonly Line[] {
+  if (lines.length <= MAX_LINES) return lines;
+  const kept = lines
+    .map((line) => ({ line, importance: getImportance(run, line) }))
+    .sort((a, b) => b.importance - a.importance || b.line.length - a.line.length)
+    .filter(
+      ({ importance }, place) => place < MAX_LINES - 1 || importance === IMPORTANCE.leadership,
+    );
+  if (kept.length >= lines.length - 1) return lines;
+  return lines.filter((line) => kept.some((one) => one.line === line));
 }
 
 /** Nodes share a line only if it is true of each: "n3 and n4 vote for n1 and n2" would be false. */
 export function describeRow(run: RunView, { events }: Pick<RunStep, 'events'>): readonly RowLine[] {
-  const clauses = events.map((event) => getRowClause(run, event));
-  const actions = [...groupBy(clauses, (one) => `${one.node} ${fill(one, 1, '')}`).values()].map(
-    (own) => {
-      const peers = own.map(({ peer }) => peer);
-      return { clause: own[0]!, peers: formatNodes(run, peers, 'node') };
-    },
-  );
-  return [...groupBy(actions, ({ clause, peers }) => fill(clause, 1, peers)).values()].map(
-    (alike) => {
-      const nodes = alike.map(({ clause }) => clause.node);
-      const { clause, peers } = alike[0]!;
-      return {
-        subject: clause.node === null ? '' : formatNodes(run, nodes, 'Node'),
-        predicate: fill(clause, nodes.length, peers),
-      };
-    },
-  );
+  const { ids } = run.world;
+  const clauses = events
+    .map((event) => ({ ...getRowClause(run, event), event }))
+    .filter(({ node }) => node !== null);
+  const lines = selectLines(run, listLines(run, clauses));
+  const omitted = clauses.length - lines.flat().length;
+  return [
+    ...describeCommandRows(run, events).map((predicate) => ({ subject: '', predicate })),
+    ...lines.map((line) => ({
+      subject: formatNodes(
+        ids,
+        line.map(({ node }) => node),
+        'Node',
+      ),
+      predicate: fillRowTemplate(ids, line[0]!.template, line),
+    })),
+    ...(omitted > 0 ? [{ subject: '', predicate: `and ${omitted} more events` }] : []),
+  ];
 }
 
 /** The row as one line of text. */

@@ -41,6 +41,7 @@ export const coordinatorNotAnnounced = defineBug({
   changes: {
     WN1: {
       lines: ['win: leader := i; status := NORMAL', '  send nothing'],
+      row: 'take[s|] over and tell[s|] no one',
       caption: {
         by: 'case',
         expiredAlone:
@@ -72,6 +73,7 @@ export const noCoordinatorTimeout = defineBug({
         '  cancel okWait',
         '  status := WAITING; do not start coordWait',
       ],
+      row: 'get[s|] an OK, set[s|] no timeout',
       caption:
         '{{node, Node}} receives OK from {{from, node}}, which has a higher ID. It now waits for a COORDINATOR message, with no timeout.',
     },
@@ -99,6 +101,7 @@ export const noElectionOnRestart = defineBug({
         '  leader := i',
         '  send COORDINATOR to all other nodes, except after a restart',
       ],
+      row: { restartAlone: 'take[s|] over and tell[s|] no one' },
       caption: {
         ...getCaptions('ST1'),
         restartAlone:
@@ -107,6 +110,7 @@ export const noElectionOnRestart = defineBug({
     },
     ST2: {
       lines: ['else: leader := none; start an election', '  after a restart, send no ELECTION'],
+      row: { restart: 'wait[s|] without asking' },
       caption: {
         ...getCaptions('ST2'),
         restart:

@@ -144,6 +144,7 @@ export const rules: TypedRuleTable<State, Params> = {
     else: { of: 'ST3', if: NO_INITIAL_LEADER_TEXT },
     if: 'i has the highest ID',
     lines: ['if i has the highest ID:', '  leader := i', '  send COORDINATOR to all other nodes'],
+    row: 'take[s|] over as the highest ID',
     caption: {
       by: 'case',
       start:
@@ -163,6 +164,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...START,
     else: { of: 'ST1', if: 'some node has a higher ID than i' },
     lines: ['else: leader := none; start an election'],
+    row: 'start[s|] <an election|elections>',
     caption: {
       by: 'event',
       restart:
@@ -177,6 +179,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source: 'Scenario setup',
     if: HAS_INITIAL_LEADER_TEXT,
     lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
+    row: { true: 'start[s|] as coordinator', other: 'start[s|] as <a follower|followers>' },
     caption: {
       by: 'leads',
       true: '{{node, Node}} is already the coordinator when the run starts.',
@@ -190,12 +193,23 @@ export const rules: TypedRuleTable<State, Params> = {
       '  send PING to leader',
       '  start pingWait unless it is already running',
     ],
+    row: 'ping[s|] {{leader, node}}',
     caption:
       '{{node, Node}} sends PING to its coordinator, {{leader, node}}. It suspects a crash once a PING has gone unanswered for {{pingMs, duration}}.',
   }),
   SU1: {
     ...DETECT,
     lines: ['when pingWait expires: start an election'],
+    row: {
+      'silent.wins': 'suspect[s|] the leader, take[s|] over',
+      'suspects.wins': 'suspect[s|] the leader, take[s|] over',
+      'leaderless.asks': 'start[s|] <an election|elections>',
+      leaderless: 'take[s|] over as the highest ID',
+      'self.asks': 'step[s|] down for an election',
+      self: 'stay[s|] coordinator',
+      busy: '[is|are] already in an election',
+      other: 'suspect[s|] the leader',
+    },
     caption: {
       by: 'case',
       'silent.asks':
@@ -234,6 +248,7 @@ export const rules: TypedRuleTable<State, Params> = {
       ),
     ],
     lines: ['  if only the suspected leader has a higher ID: win immediately'],
+    row: 'suspect[s|] {{leader, node}} and take[s|] over',
     caption: {
       by: 'case',
       wins: '{{node, Node}} suspects {{leader, node}}, the only node with a higher ID. It skips the election and sends COORDINATOR to {{told, node}}.',
@@ -272,6 +287,10 @@ export const rules: TypedRuleTable<State, Params> = {
       ),
     },
     lines: ['reply OK', 'start an election'],
+    row: {
+      wins: 'answer[s|] <{{peers}}|ELECTION> and take[s|] over',
+      other: 'answer[s|] <{{peers}}|ELECTION>',
+    },
     caption: {
       by: 'case',
       asks: '{{node, Node}} replies OK to {{from, node}} and takes over the election. It sends ELECTION to every node with a higher ID ({{higher}}).',
@@ -285,6 +304,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source: 'Common optimization (parameter: incumbent)',
     if: withIncumbent('i is the leader and incumbent = coordinator'),
     lines: ['alternatively, if i is the leader: reply COORDINATOR'],
+    row: 'tell[s|] {{peers}} who leads',
     caption:
       '{{node, Node}} is already the coordinator, so it replies to {{from, node}} with COORDINATOR.',
   },
@@ -294,6 +314,7 @@ export const rules: TypedRuleTable<State, Params> = {
     else: { of: 'ER2', if: withIncumbent('i is not the leader, or incumbent = election') },
     if: withAnnouncement('status = NORMAL, and a leader was announced within the last okWait'),
     lines: ['or, if i announced or accepted a leader within the last okWait: only reply OK'],
+    row: 'answer[s|] <{{peers}}|ELECTION>',
     caption: {
       by: 'leads',
       true: '{{node, Node}} replies OK to {{from, node}}. It does not start an election, because it has just announced itself as coordinator.',
@@ -306,6 +327,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ON_OK,
     if: expectStatus('ELECTING'),
     lines: ['if status is ELECTING:', '  cancel okWait', '  status := WAITING; start coordWait'],
+    row: 'get[s|] an OK and wait[s|]',
     caption:
       '{{node, Node}} receives OK from {{from, node}}, which has a higher ID. It now waits {{coordMs, duration}} for a COORDINATOR message.',
   },
@@ -313,6 +335,11 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ON_OK,
     else: { of: 'OK1', if: withStatus('status = NORMAL or WAITING') },
     lines: ['else: ignore the OK (it is redundant or late)'],
+    row: {
+      again: 'get[s|] another OK',
+      follower: 'ignore[s|] <a late OK|late OKs>',
+      other: 'get[s|] <an OK|OKs> too late',
+    },
     caption: {
       by: 'case',
       again:
@@ -331,6 +358,7 @@ export const rules: TypedRuleTable<State, Params> = {
     group: 'When any timeout is reached',
     source: `${TEXTBOOK}: the timeout T is an upper bound, so a reply may take exactly T`,
     lines: ['handle the messages that arrive at this instant, then time out'],
+    row: 'reach[es|] [its|their] deadline',
     caption:
       '{{node, Node}} reaches its deadline. A message that arrives at this instant still counts.',
   },
@@ -343,6 +371,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  send COORDINATOR to every node with a lower ID',
       '  (or to all nodes, if announceTo = all)',
     ],
+    row: 'get[s|] no OK and take[s|] over',
     caption: {
       by: 'case',
       expired:
@@ -364,6 +393,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source: TEXTBOOK,
     if: expectStatus('WAITING'),
     lines: ['status := NORMAL; start a new election'],
+    row: 'get[s|] no COORDINATOR and [retries|retry]',
     caption: {
       by: 'case',
       expired:
@@ -380,6 +410,11 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ON_COORDINATOR,
     else: { of: 'CO2', if: 'ID of j >= ID of i' },
     lines: ['if j has a higher ID than i:', '  leader := j; status := NORMAL; cancel all timers'],
+    row: {
+      again: 'already follow[s|] {{from, node}}',
+      stepsDown: 'step[s|] down for {{from, node}}',
+      other: 'follow[s|] {{from, node}}',
+    },
     caption: {
       by: 'case',
       accepts:
@@ -397,6 +432,10 @@ export const rules: TypedRuleTable<State, Params> = {
     source: `${TEXTBOOK}; this rule gives the algorithm its name`,
     if: 'ID of j < ID of i',
     lines: ['if j has a lower ID than i: start an election'],
+    row: {
+      wins: 'reject[s|] {{peers}} and take[s|] over',
+      other: 'reject[s|] {{peers}} as too low',
+    },
     caption: {
       by: 'case',
       asks: '{{node, Node}} rejects {{from, node}} as coordinator, because its own ID is higher. It sends ELECTION to {{higher, node}}.',

@@ -43,6 +43,7 @@ export const votesTwice = defineBug({
     },
     VR2: {
       if: ['waitUntil = none', 'role is not master', 'b is new, or a repeated request'],
+      row: { true: 'also vote[s|] for {{peers}}' },
       caption: {
         by: 'isSecond',
         true: '{{node, Node}} votes for {{from, node}}, although it is still promised to {{first, node}}.',
@@ -83,6 +84,7 @@ export const renewsAlone = defineBug({
   changes: {
     RN1: {
       lines: ['if master: send RENEW to all', '  leaseEnd := now + leaseMs x (1 - margin)'],
+      row: 'extend[s|] [its|their] lease alone',
       caption: '{{node, Node}} sends RENEW, and extends its lease without waiting for any vote.',
     },
   },
@@ -108,6 +110,7 @@ export const noRestartWait = defineBug({
   changes: {
     ST2: {
       lines: ['promises are lost: start a random backoff, and vote when asked'],
+      row: 'may vote at once',
       caption: '{{node, Node}} restarts without its promises, and is free to vote at once.',
     },
   },

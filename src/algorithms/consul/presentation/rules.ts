@@ -42,6 +42,7 @@ const serverRules = {
     group: 'On server start',
     source: SERVER,
     do: 'load the log from disk; start Raft',
+    row: { restart: '[is|are] back up', other: 'start[s|] up' },
     caption: {
       by: 'call',
       start: '{{node, Node}} starts with an empty log.',
@@ -53,6 +54,7 @@ const serverRules = {
     source: SERVER,
     if: 'the first entry of the current term has been applied',
     do: ['for each session: timer := now + 2 x ttlMs'],
+    row: '[is|are] elected Raft leader',
     caption:
       '{{node, Node}} is now the Raft leader and resets every session timer to {{wholeMs, duration}}.',
     getValues: getSessionLifetimeValue,
@@ -61,12 +63,14 @@ const serverRules = {
     group: 'On losing Raft leadership',
     source: SERVER,
     do: 'cancel the session timers; reply NotLeader to all blocking queries',
+    row: 'step[s|] down as Raft leader',
     caption: '{{node, Node}} is no longer the Raft leader.',
   },
   SV4: {
     ...onAny,
     if: 'this server is not the Raft leader or is not ready yet',
     do: 'reply NotLeader{leader}',
+    row: { true: 'redirect[s|] {{peers}}', other: 'turn[s|] {{peers}} away' },
     caption: {
       by: 'knows',
       true: '{{node, Node}} is not the Raft leader, so it redirects {{from, node}} to {{leader, node}}.',
@@ -78,6 +82,7 @@ const serverRules = {
   SV5: {
     ...onAny,
     do: 'else, if the request is a write: append it to the log',
+    row: 'append[s|] <a request|requests>',
     caption: '{{node, Node}} receives {{what}} from {{from, node}} and appends it to the Raft log.',
     getValues: ({ step }) => ({ what: step.message?.type ?? 'a request' }),
   },
@@ -85,6 +90,7 @@ const serverRules = {
     ...onApplied,
     source: SERVER,
     do: 'apply the entry to the database',
+    row: { stored: 'record[s|] {{holder, node}} as lock holder', other: 'free[s|] the lock' },
     caption: {
       by: 'turn',
       stored: '{{node, Node}} records that {{holder, node}} holds the lock.',
@@ -98,6 +104,7 @@ const serverRules = {
     source: KVS,
     if: 'now < freeAt',
     do: 'reply AcquireReply{false} without writing to the log',
+    row: '[denies|deny] {{peers}}: lock-delay',
     caption:
       '{{node, Node}} denies {{from, node}} the lock because the lock-delay is still in effect.',
   },
@@ -106,6 +113,7 @@ const serverRules = {
     source: KVS,
     if: 'the lock holder’s session was invalidated',
     do: ['release the lock or delete the key', 'freeAt := now + lockDelayMs'],
+    row: 'start[s|] a lock-delay',
     caption:
       'The lock holder’s session has ended, so {{node, node}} starts a lock-delay of {{delayMs, duration}}.',
     getValues: ({ params }) => ({ delayMs: toMs(params.lockDelayUs) }),
@@ -114,12 +122,14 @@ const serverRules = {
     ...onRenew,
     if: 'the session exists',
     do: 'timer := now + 2 x ttlMs',
+    row: 'renew[s|] <a session|sessions>',
     caption: '{{node, Node}} renews {{from, node}}’s session for another {{wholeMs, duration}}.',
     getValues: getSessionLifetimeValue,
   },
   SE2: {
     ...onRenew,
     do: 'else: reply that the session does not exist',
+    row: 'refuse[s|] <a renewal|renewals>',
     caption:
       '{{node, Node}} cannot renew {{from, node}}’s session because the session has already ended.',
   },
@@ -135,6 +145,7 @@ const serverRules = {
     if: 'now >= timer',
     do: 'append the session’s invalidation to the log',
     priority: 1,
+    row: 'expire[s|] <a session|sessions>',
     caption:
       'A session has not been renewed for at least {{wholeMs, duration}}, so {{node, node}} invalidates it.',
     getValues: getSessionLifetimeValue,
@@ -143,11 +154,13 @@ const serverRules = {
     ...onQuery,
     if: 'the query is non-blocking or the key has changed since the given index',
     do: 'reply immediately',
+    row: 'report[s|] on the lock',
     caption: '{{node, Node}} replies to {{from, node}} with its view of the lock.',
   },
   BQ2: {
     ...onQuery,
     do: 'else: block until the key changes or the wait time expires',
+    row: 'hold[s|] <a query|queries>',
     caption:
       '{{node, Node}} holds {{from, node}}’s blocking query and will reply when the lock changes.',
   },
@@ -162,6 +175,7 @@ const serverRules = {
     source: QUERY,
     if: 'the query is still pending',
     do: 'reply with the unchanged key',
+    row: 'report[s|] no change',
     caption: 'A blocking query times out, so {{node, node}} replies that the lock has not changed.',
   },
 } satisfies TypedRuleTable<ServerState, Params>;
@@ -183,6 +197,7 @@ const clientRules = {
     group: 'On client start',
     source: SESSION,
     do: 'send SessionCreate',
+    row: 'ask[s|] for a session',
     caption: '{{node, Node}} starts and sends SessionCreate to open a session.',
   },
   CL2: {
@@ -190,6 +205,7 @@ const clientRules = {
     source: SESSION,
     if: [MATCHES_LATEST_REQUEST, 'now < tSend + ttlMs'],
     do: ['sessionEnd := tSend + ttlMs', 'send Acquire'],
+    row: 'ask[s|] for the lock',
     caption: '{{node, Node}} now has a session and sends Acquire to request the lock.',
   },
   CL3: {
@@ -197,12 +213,14 @@ const clientRules = {
     source: SESSION,
     if: 'no renewal is pending',
     do: 'send SessionRenew',
+    row: 'ask[s|] to renew [its|their] session',
     caption: '{{node, Node}} sends SessionRenew to keep its session alive.',
   },
   CL4: {
     ...onRenewed,
     if: ['the reply matches my pending renewal', 'the renewal succeeded'],
     do: 'sessionEnd := tSend + ttlMs',
+    row: 'get[s|] a longer session',
     caption:
       '{{node, Node}}’s renewal succeeded, so its session is valid for {{ttlMs, duration}} from when it sent the request.',
     getValues: getTtlValue,
@@ -214,6 +232,7 @@ const clientRules = {
       'else, if I am not the leader or “careful” is on:',
       '  discard the session and the lock; send SessionCreate',
     ],
+    row: 'learn[s|] [its|their] session ended',
     caption: '{{node, Node}} learns that its session was invalidated and requests a new one.',
   },
   CL6: {
@@ -228,6 +247,7 @@ const clientRules = {
       'if now >= sessionEnd and (I am not the leader or “careful” is on):',
       '  discard the session and the lock; send SessionCreate',
     ],
+    row: 'give[s|] up [its|their] session',
     caption:
       '{{node, Node}} sent its last confirmed session request at least {{ttlMs, duration}} ago by its own clock, so it abandons the session.',
     getValues: getTtlValue,
@@ -236,6 +256,7 @@ const clientRules = {
     group: 'Before every step',
     source: 'hashicorp/consul api/session.go: RenewPeriodic, api/lock.go; issue 18271',
     do: 'else, if the session is expired or unknown: stop renewing it, but keep acting as leader',
+    row: 'lead[s|] on without a session',
     caption: {
       by: 'why',
       over: 'After at least {{ttlMs, duration}} without a renewal, the client library silently gives up. {{node, Node}} keeps acting as leader.',
@@ -248,6 +269,7 @@ const clientRules = {
     group: 'On request timeout',
     source: SESSION,
     do: 'resend the request to the next server',
+    row: '[retries|retry] with {{store, node}}',
     caption:
       '{{node, Node}}’s request has not succeeded in time, so it retries with {{store, node}}.',
     getValues: getStoreValue,
@@ -257,6 +279,7 @@ const clientRules = {
     source: SESSION,
     if: 'my server names another server as the Raft leader',
     do: 'resend the request to that server',
+    row: 'turn[s|] to {{store, node}}',
     caption:
       '{{node, Node}} is told that {{store, node}} is the Raft leader and resends its request there.',
     getValues: getStoreValue,
@@ -266,6 +289,7 @@ const clientRules = {
     source: 'TCP: the operating system closes a crashed process’s connections',
     if: 'a request to that server is pending',
     do: 'resend the request to the next server',
+    row: '[retries|retry] with {{store, node}}',
     caption: '{{from, Node}} has crashed, so {{node, node}} retries with {{store, node}}.',
     getValues: getStoreValue,
   },
@@ -273,23 +297,27 @@ const clientRules = {
     ...onAcquired,
     if: [MATCHES_LATEST_REQUEST, 'the lock was granted'],
     do: ['become the leader with this LockIndex', 'send Query{modifyIndex}'],
+    row: 'get[s|] the lock and lead[s|]',
     caption: '{{node, Node}} acquires the lock and becomes the leader.',
   },
   LK2: {
     ...onAcquired,
     do: 'else: send Query{0} to find the current holder',
+    row: '[is|are] denied the lock',
     caption: '{{node, Node}} is denied the lock and sends Query to find out who holds it.',
   },
   LK3: {
     ...onRead,
     if: [MATCHES_LATEST_REQUEST, 'my session holds the lock'],
     do: 'become or remain the leader; send Query{modifyIndex}',
+    row: 'hold[s|] the lock and lead[s|]',
     caption: '{{node, Node}} confirms that its session holds the lock, so it is the leader.',
   },
   LK4: {
     ...onRead,
     if: 'another session holds the lock',
     do: 'send Query{modifyIndex}',
+    row: { true: 'wait[s|] out [its|their] old session', other: 'follow[s|] {{holder, node}}' },
     caption: {
       by: 'own',
       true: '{{node, Node}} learns that its previous session still holds the lock, so it waits for that session to expire.',
@@ -302,17 +330,20 @@ const clientRules = {
     ...onRead,
     if: 'the lock is free and I was not just denied it',
     do: 'send Acquire',
+    row: 'ask[s|] for the free lock',
     caption: '{{node, Node}} learns that the lock is free and sends Acquire.',
   },
   LK6: {
     ...onRead,
     if: 'I was the leader',
     do: 'step down, because my session no longer holds the lock',
+    row: 'lose[s|] the lock and step[s|] down',
     caption: '{{node, Node}} learns that it has lost the lock and steps down.',
   },
   LK7: {
     ...onRead,
     do: 'else (I was just denied the free lock or have released it): check again after retryMs',
+    row: 'wait[s|] to try again',
     caption:
       'The lock is free, but {{node, node}} waits {{retryMs, duration}} before trying again.',
     getValues: ({ params }) => ({ retryMs: toMs(params.retryUs) }),
@@ -324,6 +355,7 @@ const clientRules = {
       'if the server crashed or the result is 20 x ttlMs overdue (TCP timeout):',
       '  step down; send Query{0}',
     ],
+    row: 'step[s|] down: query failed',
     caption: {
       by: 'why',
       closed:
@@ -337,6 +369,7 @@ const clientRules = {
     group: 'When the retry timer fires',
     source: LOCK,
     do: 'send Query{0}',
+    row: 'check[s|] the lock again',
     caption: '{{node, Node}} checks again whether the lock is free.',
   },
   RL1: {
@@ -344,6 +377,7 @@ const clientRules = {
     source: LOCK,
     if: 'I hold the lock',
     do: 'step down; send Release',
+    row: 'step[s|] down and release[s|] the lock',
     caption: '{{node, Node}} steps down and sends Release to give up the lock.',
   },
   RL2: {
@@ -351,6 +385,7 @@ const clientRules = {
     source: SESSION,
     if: 'I have a session',
     do: 'step down; send SessionDestroy',
+    row: 'end[s|] [its|their] session',
     caption: '{{node, Node}} sends SessionDestroy to end its session.',
   },
   RL3: {
@@ -358,6 +393,7 @@ const clientRules = {
     source: LOCK,
     if: MATCHES_LATEST_REQUEST,
     do: 'send Query{0}',
+    row: '[has|have] released the lock',
     caption:
       '{{node, Node}} receives ReleaseReply, which confirms that it no longer holds the lock.',
   },
@@ -366,6 +402,7 @@ const clientRules = {
     source: SESSION,
     if: MATCHES_LATEST_REQUEST,
     do: 'send SessionCreate',
+    row: 'ask[s|] for a new session',
     caption: '{{node, Node}} learns that its session has been destroyed and requests a new one.',
   },
 } satisfies TypedRuleTable<ClientState, Params>;

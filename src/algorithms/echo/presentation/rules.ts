@@ -12,6 +12,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'the node is in no wave',
     do: ['wave := own ID', 'send WAVE(wave) to all neighbors'],
+    row: 'start[s|] <wave {{wave}}|waves>',
     caption: '{{node, Node}} starts wave {{wave}} by sending its ID to all its neighbors.',
     getValues: ({ after }) => ({ wave: after.wave }),
   },
@@ -25,6 +26,11 @@ export const rules: TypedRuleTable<State, Params> = {
       '  send WAVE(wave) to all other neighbors',
     ],
     priority: 1,
+    row: {
+      joinsAndEchoes: 'join[s|] and echo[es|] <wave {{wave}}|waves>',
+      switchesAndEchoes: 'join[s|] and echo[es|] <wave {{wave}}|waves>',
+      other: 'join[s|] <wave {{wave}}|waves>',
+    },
     caption: {
       by: 'how',
       joins:
@@ -45,6 +51,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'id < wave',
     do: 'discard the message',
+    row: 'discard[s|] <wave {{wave}}|lower waves>',
     caption:
       '{{node, Node}} is in the higher wave {{current}}, so it discards the message from {{from, node}}. Wave {{wave}} can never complete.',
   },
@@ -57,6 +64,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  count the message as its answer',
       '  if it is an ECHO: the sender is a child',
     ],
+    row: 'count[s|] <an answer|answers>',
     caption: {
       by: 'type',
       WAVE: '{{node, Node}} is already in wave {{wave}}, so the WAVE from {{from, node}} counts as an answer. It still waits for {{missing, node}}.',
@@ -72,6 +80,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'no other neighbor’s answer is missing',
     do: 'send ECHO(wave) to the parent',
+    row: 'echo[es|] <wave {{wave}}|waves>',
     caption:
       'All other neighbors of {{node, node}} have answered in wave {{wave}}, so it sends an ECHO to its parent, {{parent, node}}.',
     getValues: ({ after }) => ({ parent: after.parent }),
@@ -81,6 +90,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'no neighbor’s answer is missing',
     do: ['become the leader', 'send LEADER to the children'],
+    row: '[has|have] all answers and win[s|]',
     caption:
       'All neighbors of {{node, node}} have answered, so every node has joined its wave. It becomes the leader.',
   },
@@ -89,6 +99,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source: 'Conclave’s addition: the source ends when the winner decides',
     if: 'the node knows no leader',
     do: ['follow the leader', 'send LEADER to the children'],
+    row: 'follow[s|] {{leader, node}}',
     caption: {
       by: 'position',
       inner:

@@ -22,6 +22,7 @@ const clientRules = {
     group: 'To start a session',
     source: SESSION,
     do: 'send LeaseGrant{ttl} to a server',
+    row: 'ask[s|] for a lease',
     caption: {
       by: 'event',
       restart: '{{node, Node}} restarts without a session and sends LeaseGrant to request a lease.',
@@ -33,6 +34,7 @@ const clientRules = {
     group: 'On LeaseGrantReply',
     source: LEASE,
     do: ['lease := the granted ID; leaseEnd := now + 5 s', 'send LeaseKeepAlive{lease}; campaign'],
+    row: 'ask[s|] to join the queue',
     caption:
       '{{node, Node}} is granted a lease with a TTL of {{ttlMs, duration}} and sends Campaign to join the queue.',
     getValues: ({ message }) => ({ ttlMs: toMs(Number(message['ttl'])) }),
@@ -42,6 +44,7 @@ const clientRules = {
     source: LEASE,
     if: 'the previous keep-alive was answered',
     do: 'send LeaseKeepAlive{lease}',
+    row: 'ask[s|] to renew [its|their] lease',
     caption: '{{node, Node}} sends LeaseKeepAlive to {{store, node}} to renew its lease.',
     getValues: ({ after }) => ({ store: after.store }),
   },
@@ -53,6 +56,7 @@ const clientRules = {
   SE5: {
     ...onRenewed,
     do: 'else: leaseEnd := now + ttl',
+    row: 'get[s|] a longer lease',
     caption: '{{node, Node}} receives confirmation that its lease was renewed.',
   },
   SE6: {
@@ -66,6 +70,7 @@ const clientRules = {
     source: SESSION,
     if: 'the application watches session.Done()',
     do: 'step down; leave the queue; start a new session',
+    row: { leader: 'step[s|] down: session ended', other: 'see[s|] [its|their] session end' },
     caption: {
       by: 'role',
       leader:
@@ -78,6 +83,7 @@ const clientRules = {
     group: 'When the session is done',
     source: SESSION,
     do: 'else: stop sending keep-alives, but keep the current role',
+    row: { leader: 'lead[s|] on without a session', other: 'run[s|] on without a session' },
     caption: {
       by: 'role',
       leader:
@@ -91,12 +97,14 @@ const clientRules = {
     group: 'When a reply shows that the session has ended',
     source: SESSION,
     do: 'if Campaign found no lease or the session was closed: start a new session',
+    row: 'ask[s|] for a new lease',
     caption: '{{node, Node}} no longer has a session, so it requests a new lease.',
   },
   CN1: {
     group: 'On request timeout',
     source: 'client/v3',
     do: 'connect to the next server; resend the request',
+    row: '[retries|retry] with {{store, node}}',
     caption: {
       by: 'moved',
       true: '{{node, Node}} gets no result from {{old, node}}, so it switches to {{store, node}}.',
@@ -113,6 +121,7 @@ const clientRules = {
     source: 'client/v3',
     if: 'my server names another server as the Raft leader',
     do: 'connect to that server; resend the request',
+    row: 'turn[s|] to {{store, node}}',
     caption:
       '{{from, Node}} is not the Raft leader, so {{node, node}} switches to {{store, node}}.',
     getValues: ({ after }) => ({ store: after.store }),
@@ -125,6 +134,7 @@ const clientRules = {
       'connect to the next server; resend the request and the watch',
       'resend any unanswered keep-alive after 500 ms',
     ],
+    row: 'lose[s|] [its|their] connection',
     caption: {
       by: 'moved',
       true: '{{node, Node}} loses its connection to {{from, node}} and switches to {{store, node}}.',
@@ -143,12 +153,14 @@ const clientRules = {
     source: ELECTION,
     if: 'my lease still exists',
     do: 'myRev := rev',
+    row: 'get[s|] <key {{rev}}|keys> in the queue',
     caption: '{{node, Node}} now has key {{rev}} in the queue. The number is its create revision.',
   },
   EL3: {
     group: 'To campaign',
     source: ELECTION,
     do: 'send Range to find the key with the largest createRev <= myRev - 1',
+    row: 'wake[s|] and read[s|] the queue',
     caption: {
       by: 'cause',
       Deleted: '{{node, Node}}’s watch on key {{rev}} fires, so it checks the queue again.',
@@ -162,6 +174,7 @@ const clientRules = {
     ...onRanged,
     if: 'another key precedes mine',
     do: 'watch that key; when it is deleted, send Range again',
+    row: 'wait[s|] behind {{owner, node}}',
     caption: '{{node, Node}} is behind {{owner, node}} in the queue, so it watches key {{before}}.',
     getValues: ({ message }) => ({ owner: String(message['owner']) }),
   },
@@ -170,12 +183,14 @@ const clientRules = {
     source: 'client/v3/concurrency/mutex.go',
     if: ['checkKey is on', 'my key has been deleted'],
     do: 'start a new session',
+    row: 'find[s|] [its|their] key deleted',
     caption:
       '{{node, Node}} finds that its own key was deleted, so it requests a new lease instead of becoming the leader.',
   },
   EL6: {
     ...onRanged,
     do: 'else: become the leader',
+    row: { true: '[has|have] the oldest key and lead[s|]', other: 'lead[s|] without a key' },
     caption: {
       by: 'mine',
       true: '{{node, Node}}’s key {{rev}} is the oldest, so {{node, node}} becomes the leader.',
@@ -188,24 +203,28 @@ const clientRules = {
     group: 'To proclaim a value v',
     source: ELECTION,
     do: 'if createRev(my key) = myRev: write v to my key',
+    row: 'proclaim[s|] <a value|values>',
     caption: '{{node, Node}} sends Proclaim to set the value of its key to "{{value}}".',
   },
   PR2: {
     ...onProclaimed,
     if: 'the write succeeded',
     do: 'value := v',
+    row: '[has|have] a new value',
     caption: '{{node, Node}}’s key now has the value "{{value}}".',
     getValues: ({ after }) => ({ value: after.value }),
   },
   PR3: {
     ...onProclaimed,
     do: 'else: step down; start a new session',
+    row: 'fail[s|] to proclaim',
     caption: '{{node, Node}}’s Proclaim is rejected because its key no longer exists.',
   },
   RE1: {
     group: 'To resign or close the session',
     source: ELECTION,
     do: 'step down; then send Resign or LeaseRevoke',
+    row: { leader: 'resign[s|]', other: 'leave[s|] the queue' },
     caption: {
       by: 'was',
       leader: '{{node, Node}} steps down as leader and asks etcd to remove it from the queue.',
@@ -224,6 +243,7 @@ const clientRules = {
     group: 'On Leader{rev}',
     source: ELECTION,
     do: 'follow the owner of the key with the lowest createRev',
+    row: 'follow[s|] {{owner, node}}',
     caption: {
       by: 'told',
       true: '{{node, Node}} learns that {{owner, node}} is first in the queue.',
@@ -248,18 +268,21 @@ const serverRules = {
     group: 'On becoming the Raft leader',
     source: LESSOR,
     do: 'become the primary lessor; reset every lease to its full TTL',
+    row: '[is|are] elected Raft leader',
     caption: '{{node, Node}} is now the Raft leader and resets every lease to its full TTL.',
   },
   SV3: {
     group: 'On losing Raft leadership',
     source: LESSOR,
     do: 'stop tracking lease expiry',
+    row: 'step[s|] down as Raft leader',
     caption: '{{node, Node}} is no longer the Raft leader.',
   },
   SV4: {
     ...onRequest,
     if: 'this server is not the Raft leader',
     do: 'reply NotLeader{leader}',
+    row: { null: 'turn[s|] {{peers}} away', other: 'redirect[s|] {{peers}}' },
     caption: {
       by: 'leader',
       null: '{{node, Node}} is not the Raft leader and does not know which server is.',
@@ -271,6 +294,7 @@ const serverRules = {
   SV5: {
     ...onRequest,
     do: 'else: propose the request to Raft; reply once it is applied',
+    row: 'append[s|] <a request|requests>',
     caption: '{{node, Node}} appends {{from, node}}’s request to its Raft log.',
   },
   AP1: {
@@ -282,18 +306,21 @@ const serverRules = {
     ...onKeepAlive,
     if: ['the log has been replayed', 'the lease does not exist'],
     do: 'reply with ttl = 0',
+    row: 'refuse[s|] <a renewal|renewals>',
     caption: '{{node, Node}} cannot renew {{from, node}}’s lease because it has no record of it.',
   },
   LK2: {
     ...onKeepAlive,
     if: 'the lease has expired',
     do: 'reply once it has been revoked',
+    row: 'hold[s|] <a late renewal|late renewals>',
     caption:
       '{{from, Node}}’s lease has already expired, so {{node, node}} will not reply until the lease is revoked.',
   },
   LK3: {
     ...onKeepAlive,
     do: 'else: leaseEnd := now + ttl',
+    row: 'renew[s|] <a lease|leases>',
     caption: '{{node, Node}} renews {{from, node}}’s lease.',
   },
   LE1: {
@@ -302,6 +329,7 @@ const serverRules = {
     if: 'any leases have expired',
     do: 'propose revoking them',
     priority: 1,
+    row: 'revoke[s|] expired leases',
     caption: {
       by: 'what',
       leases_one: '{{node, Node}} finds an expired lease and starts revoking it.',
@@ -320,6 +348,7 @@ const serverRules = {
     source: ELECTION,
     if: 'no key has this createRev',
     do: 'reply Deleted immediately',
+    row: 'find[s|] no key to watch',
     caption: 'The key that {{from, node}} wants to watch is not in {{node, node}}’s database.',
   },
   WA2: {
@@ -327,6 +356,7 @@ const serverRules = {
     source: ELECTION,
     if: 'any client is watching the key',
     do: 'send Deleted to each watcher',
+    row: 'delete[s|] a watched key',
     caption: 'A watched key has been deleted, so {{node, node}} notifies {{woken, node}}.',
     // One simulation step can apply several log entries, and each entry can notify a client that
     // watches a key.
@@ -342,6 +372,7 @@ const serverRules = {
     source: ELECTION,
     if: 'any client is observing the election',
     do: 'send Leader{rev} to each observer',
+    row: { null: 'report[s|] an empty queue', other: 'report[s|] {{owner, node}} as first' },
     caption: {
       by: 'rev',
       null: 'The queue is empty, so {{node, node}} notifies its subscribers that there is no leader.',

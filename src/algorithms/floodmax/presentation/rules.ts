@@ -18,6 +18,7 @@ export const rules: TypedRuleTable<State, Params> = {
     group: 'On start',
     source,
     do: ['maxId := own ID; rounds := 0', 'start a round'],
+    row: 'start[s|] with [its|their] own ID',
     caption: {
       by: 'sends',
       true: '{{node, Node}} knows only its own ID, {{maxId}}, and sends it to its neighbors in round 1.',
@@ -36,6 +37,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source: ROUNDS_SOURCE,
     if: 'that round is over, or the message is a duplicate',
     do: 'ignore it',
+    row: 'ignore[s|] <an ID|IDs>',
     caption: {
       by: 'reason',
       late: '{{node, Node}} ignores ID {{id}} from {{from, node}}, because it has already completed round {{round}}.',
@@ -54,6 +56,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'otherwise, store id for that round',
       'once every neighbor has sent its ID for this round, end the round (not in OptFloodMax)',
     ],
+    row: 'collect[s|] <an ID|IDs>',
     caption: {
       by: 'wait',
       early:
@@ -74,6 +77,7 @@ export const rules: TypedRuleTable<State, Params> = {
     group: 'On the round timer (OptFloodMax)',
     source: ROUNDS_SOURCE,
     do: 'handle the messages that arrive by the deadline, then end the round',
+    row: 'wait[s|] for the deadline',
     caption: '{{node, Node}} accepts messages for round {{round}} until the deadline.',
     getValues: ({ after }) => ({ round: after.rounds + 1 }),
   },
@@ -86,6 +90,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'if rounds < diameter: start a round, else decide',
     ],
     priority: 1,
+    row: { learns: 'learn[s|] <maximum {{maxId}}|higher IDs>', other: 'see[s|] no higher ID' },
     caption: {
       by: 'outcome',
       learns:
@@ -103,6 +108,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'maxId = own ID',
     do: 'become the leader',
     priority: 2,
+    row: '[has|have] the highest ID and win[s|]',
     caption:
       '{{node, Node}} completes its last round and has seen no ID above its own. It becomes the leader.',
   },
@@ -112,6 +118,7 @@ export const rules: TypedRuleTable<State, Params> = {
     else: { of: 'FM7', if: 'maxId > own ID' },
     do: 'otherwise, follow the node with ID maxId',
     priority: 2,
+    row: 'follow[s|] {{leader, node}}',
     caption:
       '{{node, Node}} completes its last round, and the highest ID that it has seen is {{maxId}}. It follows {{leader, node}}.',
     getValues: ({ after }) => ({ leader: after.leader }),

@@ -16,18 +16,21 @@ export const rules: TypedRuleTable<State, Params> = {
     ...START,
     if: 'this node is an initiator',
     do: 'become active; send ELECTION(own ID, 1) both ways',
+    row: 'send[s|] [its|their] ID both ways',
     caption: '{{node, Node}} is active, and sends its ID in both directions.',
   },
   FR2: {
     ...START,
     else: { of: 'FR1', if: 'this node is not an initiator' },
     do: 'else: become passive',
+    row: 'start[s|] as <a relay|relays>',
     caption: '{{node, Node}} is not an initiator, so it only forwards messages.',
   },
   FR3: {
     ...ELECTION,
     if: 'this node is passive',
     do: 'forward the message',
+    row: 'forward[s|] <ID {{id}}|IDs>',
     caption: '{{node, Node}} is passive, so it forwards ID {{id}} toward the next active node.',
     getValues: ({ message }) => ({ id: Number(message['id']) }),
   },
@@ -35,6 +38,11 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     if: 'this node is active',
     do: 'keep the ID until its phase is complete',
+    row: {
+      early: 'keep[s|] <ID {{id}}|IDs> for later',
+      late: 'discard[s|] <ID {{id}}|old IDs>',
+      other: 'get[s|] <ID {{id}}|IDs> from one side',
+    },
     caption: {
       by: 'timing',
       early: '{{node, Node}} keeps ID {{id}} for later, because it is still in phase {{phase}}.',
@@ -53,6 +61,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...COMPARE,
     if: 'highest < own ID',
     do: 'start the next phase: send ELECTION(own ID, phase) both ways',
+    row: 'advance[s|] to <phase {{next}}|the next phase>',
     caption:
       '{{node, Node}} has a higher ID than its nearest active neighbors ({{left}} and {{right}}), so it stays active and starts phase {{next}}.',
     getValues: ({ values }) => ({ next: Number(values['phase']) + 1 }),
@@ -61,6 +70,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...COMPARE,
     if: 'highest > own ID',
     do: 'become passive; forward any IDs of the next phase',
+    row: 'drop[s|] out< for ID {{highest}}|>',
     caption:
       '{{node, Node}} becomes passive in phase {{phase}}, because an active neighbor has a higher ID ({{highest}}).',
   },
@@ -68,6 +78,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...COMPARE,
     if: 'highest = own ID',
     do: 'become the leader; send ELECTED clockwise',
+    row: 'get[s|] [its|their] own ID and win[s|]',
     caption:
       '{{node, Node}} receives its own ID from both sides, so it is the last active node and becomes the leader.',
   },
@@ -75,6 +86,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTED,
     if: 'the leader is another node',
     do: 'record the leader; forward the message',
+    row: 'follow[s|] {{leader, node}}',
     caption:
       '{{node, Node}} learns that {{leader, node}} is the leader, and forwards the announcement.',
     getValues: ({ message }) => ({ leader: String(message['leader']) }),
@@ -83,6 +95,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTED,
     else: { of: 'FR9', if: 'the leader is this node' },
     do: 'else: the election is over',
+    row: 'get[s|] [its|their] announcement back',
     caption: '{{node, Node}} gets its announcement back, so the election is over.',
   },
 };

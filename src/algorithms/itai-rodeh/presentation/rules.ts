@@ -18,6 +18,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     getValues,
     do: 'become active; draw a number; send ELECTION(1, number, 1, false)',
+    row: 'draw[s|] <number {{own}}|numbers>',
     caption:
       '{{node, Node}} has no ID: its name is only a label for you. It draws a number ({{own}}) and sends it clockwise.',
   },
@@ -25,12 +26,14 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     if: ['this node is passive', 'hops < n'],
     do: 'forward it with hops + 1',
+    row: 'forward[s|] <number {{number}}|numbers>',
     caption: '{{node, Node}} is passive, so it forwards number {{number}}.',
   },
   IR3: {
     ...ELECTION,
     if: 'this node is not active',
     lines: ['else if this node is not active: discard it'],
+    row: 'discard[s|] <number {{number}}|numbers>',
     caption: '{{node, Node}} no longer competes, and discards number {{number}}.',
   },
   IR4: {
@@ -40,6 +43,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'else if (phase, number) > own (phase, number):',
       '  become passive; forward it with hops + 1',
     ],
+    row: { true: 'drop[s|] out< for number {{number}}|>', other: 'drop[s|] out for a later phase' },
     caption: {
       by: 'samePhase',
       true: '{{node, Node}} drew {{own}} and receives {{number}}, which is higher. It becomes passive and forwards the message.',
@@ -51,6 +55,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     if: '(phase, number) < own (phase, number)',
     lines: ['else if (phase, number) < own (phase, number): discard it'],
+    row: 'discard[s|] <number {{number}}|numbers>',
     caption: {
       by: 'samePhase',
       true: '{{node, Node}} discards number {{number}}, because it drew a higher one ({{own}}).',
@@ -61,6 +66,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     if: 'hops < n',
     lines: ['else if hops < n: set dirty; forward it with hops + 1'],
+    row: 'mark[s|] <a tie|ties>',
     caption:
       '{{node, Node}} receives its own number ({{number}}) after only {{hops}} of {{n}} hops, so it assumes a tie with another node and sets the dirty bit.',
   },
@@ -68,6 +74,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     if: 'the message is dirty',
     lines: ['else if the message is dirty:', '  start the next phase: draw again; send ELECTION'],
+    row: 'tie[s|] and draw[s|] <number {{own}}|again>',
     caption:
       '{{node, Node}} receives its own number with the dirty bit set, which means a tie. It draws {{own}} for phase {{next}}.',
   },
@@ -75,6 +82,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     else: { of: 'IR7', if: 'the message is not dirty' },
     do: 'else: become the leader; send ELECTED',
+    row: 'get[s|] [its|their] number back and win[s|]',
     caption:
       '{{node, Node}} receives its own number after {{hops}} hops, and no node has marked a tie. It becomes the leader.',
   },
@@ -82,12 +90,14 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTED,
     if: 'this node does not know the result',
     do: 'become a follower; forward it',
+    row: 'learn[s|] that another node won',
     caption: '{{node, Node}} learns that another node has won, and forwards the announcement.',
   },
   IR10: {
     ...ELECTED,
     else: { of: 'IR9', if: 'this node knows the result' },
     do: 'else: discard it',
+    row: 'discard[s|] the announcement',
     caption:
       '{{node, Node}} already knows that the election is over, and discards the announcement.',
   },

@@ -40,6 +40,7 @@ const candidateRules = {
     group: 'On candidate start',
     source: RENEW_LOOP_SOURCE,
     do: 'generate a new identity; call tryAcquireOrRenew',
+    row: 'start[s|] and read[s|] the lease',
     caption: '{{node, Node}} starts and sends Get to read the Lease object.',
   },
   TR1: {
@@ -47,18 +48,21 @@ const candidateRules = {
     source: TRY_ACQUIRE_SOURCE,
     if: ['observedRecord names me as holder', 'now < observedTime + leaseDurationMs'],
     do: ['send Update{renewTime := now} without reading first'],
+    row: 'ask[s|] to renew the lease',
     caption: '{{node, Node}} last saw itself as the holder, so it sends Update to renew the lease.',
   },
   TR2: {
     group: 'tryAcquireOrRenew',
     source: TRY_ACQUIRE_SOURCE,
     do: 'else, or if that Update failed: send Get',
+    row: 'ask[s|] who holds the lease',
     caption: '{{node, Node}} sends Get to check who holds the lease.',
   },
   TR3: {
     ...onGetReply,
     if: 'the Lease does not exist',
     do: 'send Create{holder := me}',
+    row: '[tries|try] to create the lease',
     caption:
       'The Lease object does not exist yet, so {{node, node}} sends Create to acquire the lease.',
   },
@@ -70,6 +74,11 @@ const candidateRules = {
       'if another process is the holder and attempt start < observedTime + leaseDurationMs:',
       '  the attempt fails',
     ],
+    row: {
+      true: 'lead[s|] on without the lease',
+      own: 'wait[s|] out [its|their] old lease',
+      other: 'see[s|] that {{holder, node}} holds the lease',
+    },
     caption: {
       by: 'leading',
       false:
@@ -87,6 +96,7 @@ const candidateRules = {
     ...onGetReply,
     if: 'this process is the holder',
     do: 'send Update{renewTime := now}',
+    row: 'ask[s|] to renew the lease',
     caption: '{{node, Node}} learns that it still holds the lease and sends Update to renew it.',
   },
   TR6: {
@@ -95,6 +105,10 @@ const candidateRules = {
       'else (there is no holder, or the lease has expired):',
       '  send Update{holder := me, leaderTransitions + 1}',
     ],
+    row: {
+      null: '[tries|try] to take the free lease',
+      other: '[tries|try] to take the expired lease',
+    },
     caption: {
       by: 'holder',
       null: 'The lease has no holder, so {{node, node}} sends Update to acquire it.',
@@ -111,6 +125,7 @@ const candidateRules = {
     source: TRY_ACQUIRE_SOURCE,
     if: 'the write was rejected with a conflict',
     do: 'the write fails',
+    row: 'lose[s|] a write conflict',
     caption:
       '{{node, Node}}’s write fails with a conflict, because the Lease object has changed since {{node, node}} last read it.',
   },
@@ -118,6 +133,7 @@ const candidateRules = {
     group: 'On request timeout',
     source: TRY_ACQUIRE_SOURCE,
     do: 'if half of renewDeadlineMs has passed: the request fails',
+    row: 'get[s|] no reply',
     caption: '{{node, Node}}’s request times out after {{callMs, duration}} without a reply.',
     getValues: ({ params }) => ({ callMs: toMs(params.callUs) }),
   },
@@ -126,6 +142,7 @@ const candidateRules = {
     source: TRY_ACQUIRE_SOURCE,
     if: 'the reset applies to the pending request',
     do: 'the request fails',
+    row: 'find[s|] {{peers}} down',
     caption:
       '{{node, Node}}’s request fails immediately, because the API server process on {{from, node}} has crashed.',
   },
@@ -136,6 +153,7 @@ const candidateRules = {
       'if the write succeeded and not the leader: become the leader',
       '  deadline := tSend + retryPeriodMs + renewDeadlineMs',
     ],
+    row: 'get[s|] the lease and lead[s|]',
     caption:
       '{{node, Node}} acquires the lease and becomes the leader. Unless it renews the lease, it will step down in {{left, duration}} by its clock.',
     getValues: getTimeLeftValues,
@@ -143,6 +161,7 @@ const candidateRules = {
   LE2: {
     ...onWriteReply,
     do: 'if the write succeeded and already the leader: deadline := tSend + retryPeriodMs + renewDeadlineMs',
+    row: 'extend[s|] [its|their] lease',
     caption:
       '{{node, Node}} has renewed its lease. Unless it renews again, it will step down in {{left, duration}} by its clock.',
     getValues: getTimeLeftValues,
@@ -152,6 +171,7 @@ const candidateRules = {
     source: RENEW_LOOP_SOURCE,
     if: ['leading', 'now >= deadline'],
     lines: ['if leading and now >= deadline: step down'],
+    row: 'step[s|] down: no renewal',
     caption:
       '{{node, Node}} sent its last confirmed write at least {{actMs, duration}} ago by its own clock, so it steps down.',
     getValues: ({ params }) => ({ actMs: toMs(params.actUs) }),
@@ -163,11 +183,13 @@ const candidateRules = {
       'if leading and this process is the holder:',
       '  if careful: step down; send Update{holder := none}',
     ],
+    row: 'step[s|] down and release[s|] the lease',
     caption: '{{node, Node}} steps down and then releases the lease.',
   },
   RC2: {
     ...onRelease,
     do: '  else: send Update{holder := none}; remain the leader until the reply arrives',
+    row: 'release[s|] the lease, but lead[s|] on',
     caption:
       '{{node, Node}} releases the lease but keeps acting as leader while it waits for the reply.',
   },
@@ -176,6 +198,7 @@ const candidateRules = {
     source: RELEASE_SOURCE,
     if: 'the write was a release',
     do: 'step down',
+    row: 'step[s|] down after the release',
     caption: '{{node, Node}} receives the reply to its release request and only now steps down.',
   },
 } satisfies TypedRuleTable<CandidateState, Params>;
@@ -189,6 +212,7 @@ const serverRules = {
     group: 'On API server start',
     source: API_SERVER_SOURCE,
     do: 'load the stored Lease, if any',
+    row: 'start[s|] up',
     caption: {
       by: 'hasLease',
       true: 'The API server {{node}} starts and loads the Lease object from its disk.',
@@ -200,6 +224,11 @@ const serverRules = {
     group: 'On Get',
     source: API_SERVER_SOURCE,
     do: 'reply GetReply{record, resourceVersion}',
+    row: {
+      held: 'name[s|] {{holder, node}} as holder',
+      free: 'report[s|] a free lease',
+      other: 'report[s|] no lease',
+    },
     caption: {
       by: 'record',
       held: '{{node, Node}} replies to {{from, node}} that {{holder, node}} holds the lease.',
@@ -219,12 +248,14 @@ const serverRules = {
     ...onCreate,
     if: 'the Lease does not exist',
     do: 'store the record; increment resourceVersion',
+    row: 'record[s|] {{holder, node}} as holder',
     caption: STORED_CAPTION,
     getValues: getHolderValues,
   },
   AS3: {
     ...onCreate,
     do: 'else: reject with a conflict',
+    row: 'reject[s|] {{peers}}: lease exists',
     caption:
       '{{node, Node}} rejects {{from, node}}’s Create, because the Lease object already exists.',
   },
@@ -232,6 +263,7 @@ const serverRules = {
     ...onUpdate,
     if: 'the request’s resourceVersion matches the stored one',
     do: 'store the record; increment resourceVersion',
+    row: { null: 'free[s|] the lease', other: 'record[s|] {{holder, node}} as holder' },
     caption: {
       by: 'holder',
       null: '{{node, Node}} records that the lease has been released.',
@@ -242,6 +274,7 @@ const serverRules = {
   AS5: {
     ...onUpdate,
     do: 'else: reject with a conflict',
+    row: 'reject[s|] {{peers}}: old version',
     caption:
       '{{node, Node}} rejects {{from, node}}’s Update, because its resourceVersion is out of date.',
   },

@@ -14,6 +14,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'alive := all nodes; suspected := none; timeout := initial timeout',
       'trust the highest ID',
     ],
+    row: 'trust[s|] {{leader, node}}',
     caption: '{{node, Node}} suspects no node yet, so it trusts the highest ID, {{leader, node}}.',
   },
   OM2: {
@@ -22,6 +23,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: ['timeouts grow', 'a suspected node has replied'],
     do: 'timeout := timeout + Δ',
     priority: 2,
+    row: 'raise[s|] [its|their] timeout',
     caption:
       '{{node, Node}} no longer suspects {{nodes, node}}, so it increases its timeout to {{timeoutMs, duration}}.',
     getValues: ({ after }) => ({ timeoutMs: after.timeoutUs / 1000 }),
@@ -32,6 +34,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'an unsuspected node has not replied',
     do: 'suspect it',
     priority: 1,
+    row: 'suspect[s|] {{nodes, node}}',
     caption:
       '{{node, Node}} suspects {{nodes, node}}, because no reply arrived before the timeout.',
   },
@@ -41,6 +44,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'a suspected node has replied',
     do: 'stop suspecting it',
     priority: 1,
+    row: 'stop[s|] suspecting {{nodes, node}}',
     caption: '{{node, Node}} has heard from {{nodes, node}} again and withdraws its suspicion.',
   },
   OM5: {
@@ -49,6 +53,11 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the highest unsuspected ID is not the leader',
     do: 'trust it as the leader',
     priority: 3,
+    row: {
+      self: 'suspect[s|] all higher IDs and lead[s|]',
+      lower: 'suspect[s|] {{leader, node}}, trust[s|] {{highest, node}}',
+      other: 'trust[s|] {{highest, node}} again',
+    },
     caption: {
       by: 'change',
       self: '{{node, Node}} suspects every node with a higher ID, so it trusts itself as the leader.',
@@ -70,18 +79,21 @@ export const rules: TypedRuleTable<State, Params> = {
     group: ON_TIMEOUT,
     source: DETECTOR,
     do: 'alive := none; send REQUEST to all other nodes; restart the timer',
+    row: 'ask[s|] who is alive',
     caption: '{{node, Node}} starts a new heartbeat period and asks every other node for a reply.',
   },
   OM7: {
     group: 'On REQUEST',
     source: DETECTOR,
     do: 'send REPLY',
+    row: 'answer[s|] <{{peers}}|heartbeats>',
     caption: '{{node, Node}} tells {{from, node}} that it is alive.',
   },
   OM8: {
     group: 'On REPLY',
     source: DETECTOR,
     do: 'add the sender to alive',
+    row: 'hear[s|] from <{{peers}}|other nodes>',
     caption: '{{node, Node}} notes that {{from, node}} is alive.',
   },
 };

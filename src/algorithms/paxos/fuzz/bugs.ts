@@ -59,6 +59,7 @@ export const neverPersists = defineBug({
         '  maxBal := b; do not persist',
         '  reply Promise(b, maxVBal, maxVal)',
       ],
+      row: { empty: 'promise[s|] {{peers}}, unsaved', value: 'promise[s|] {{peers}}, unsaved' },
       caption: {
         by: 'reply',
         empty:
@@ -73,6 +74,7 @@ export const neverPersists = defineBug({
         '  maxBal, maxVBal := b; maxVal := v; do not persist',
         '  send Accepted(b, v) to the proposer, or to all learners',
       ],
+      row: 'accept[s|] {{v, node}}, unsaved',
       caption:
         '{{node, Node}} accepts the value {{v}} in ballot {{b}} and sends Accepted without writing the value to disk.',
     },
@@ -103,6 +105,10 @@ export const ignoresAcceptedValues = defineBug({
   }),
   changes: {
     PM1: {
+      row: {
+        null: 'count[s|] <a promise|promises>',
+        other: 'ignore[s|] <a reported value|reported values>',
+      },
       caption: {
         by: 'vVal',
         null: rules.PM1.caption,
@@ -115,6 +121,7 @@ export const ignoresAcceptedValues = defineBug({
         '  if a majority has promised, regardless of reported values:',
         '    value := i; send Accept(b, value) to all',
       ],
+      row: { ignored: 'propose[s|] [itself|themselves] regardless' },
       caption: {
         by: 'how',
         unaffected:
@@ -152,6 +159,7 @@ export const acceptsLowerBallot = defineBug({
     },
     AC1: {
       lines: ['on Accept(b, v), for any b:', ...AC1.lines.slice(1)],
+      row: { broken: 'accept[s|] {{v, node}} despite a promise' },
       caption: {
         ...AC1.caption,
         broken:
@@ -220,6 +228,7 @@ export const majorityOffByOne = defineBug({
     AD2: {
       if: 'acceptances in b >= half',
       lines: ['  if at least half have accepted ballot b: v is chosen; leader := v'],
+      row: 'conclude[s|] that {{v, node}} is chosen',
       caption:
         '{{node, Node}} counts {{votes}} of {{acceptors}} acceptances in ballot {{b}} and concludes that {{v, node}} is chosen.',
       getValues: ({ step }) => ({ acceptors: step.world.candidates.length }),

@@ -80,6 +80,7 @@ export const voteNotDurable = defineBug({
         'else: votedFor := the candidate; reset the election timer',
         '  grant the vote without persisting currentTerm and votedFor',
       ],
+      row: { first: 'vote[s|] for {{peers}}, unsaved' },
       caption: {
         ...RV4.caption,
         first:
@@ -87,6 +88,7 @@ export const voteNotDurable = defineBug({
       },
     },
     RS1: {
+      row: { nothing: 'remember[s|] no vote' },
       caption: {
         ...rules.RS1.caption,
         nothing: '{{node, Node}} restarts in term {{term}} and remembers no vote.',
@@ -123,6 +125,7 @@ export const votesTwice = defineBug({
       }),
     },
     RV4: {
+      row: { twice: 'also vote[s|] for {{peers}}' },
       caption: {
         ...RV4.caption,
         twice:
@@ -155,6 +158,7 @@ export const noUpToDateCheck = defineBug({
   changes: {
     RV2: { lines: ['do not compare the logs'] },
     RV4: {
+      row: { stale: 'vote[s|] for {{peers}}, log unchecked' },
       caption: {
         ...RV4.caption,
         stale:
@@ -204,6 +208,7 @@ export const majorityOffByOne = defineBug({
     RVR3: {
       if: 'votes granted >= max(2, majority - 1)',
       lines: ['if votes granted >= max(2, majority - 1): become leader'],
+      row: { true: 'lead[s|] without a majority' },
       caption: {
         by: 'isShort',
         true: '{{node, Node}} becomes the leader of term {{term}} with only {{yes}} of {{voters}} votes, which is not a majority.',
@@ -212,6 +217,7 @@ export const majorityOffByOne = defineBug({
       getValues: ({ values }) => ({ isShort: Number(values['yes']) < Number(values['majority']) }),
     },
     RVR4: {
+      row: 'give[s|] up',
       caption:
         '{{no}} of {{voters}} voters have rejected {{node, node}}, so it gives up on term {{term}} and reverts to follower.',
     },
@@ -260,6 +266,7 @@ export const duplicateVoteCounted = defineBug({
   changes: {
     RVR2: {
       lines: ['count every granted vote in this term, even from the same voter'],
+      row: { repeat: 'count[s|] <a vote|votes> again' },
       caption: {
         ...RVR2.caption,
         repeat:
@@ -273,6 +280,7 @@ export const duplicateVoteCounted = defineBug({
     RVR3: {
       if: 'votes counted >= majority',
       lines: ['if votes counted >= majority: become leader'],
+      row: { true: 'lead[s|] on repeated votes' },
       caption: {
         by: 'isInflated',
         true: '{{node, Node}} counts {{yes}} votes and becomes the leader of term {{term}}, although only {{distinct}} of {{voters}} servers voted for it.',
@@ -306,6 +314,7 @@ export const commitsOldTermEntry = defineBug({
         'if N > commitIndex, regardless of the term of log[N]:',
         '  commitIndex := N; apply the entries; notify all followers immediately',
       ],
+      row: { old: 'commit[s|] <an old entry|old entries>' },
       caption: {
         ...C1.caption,
         old: 'Entry {{index}} is stored on a majority, so {{node, node}} commits it, although it is from term {{entryTerm}} and not from term {{term}}.',
@@ -347,6 +356,7 @@ export const noStepDown = defineBug({
         '  currentTerm := message.term; votedFor := none',
         '  become follower, unless leader and the message is an AppendEntriesReply',
       ],
+      row: { stays: 'see[s|] <term {{term}}|a later term>, but lead[s|] on' },
       caption: {
         ...T1.caption,
         stays:

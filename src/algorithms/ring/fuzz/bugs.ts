@@ -40,6 +40,7 @@ export const forwardsEveryId = defineBug({
   changes: {
     CR2: {
       lines: ['if x ≠ id: become a relay; forward ELECTION(x)'],
+      row: { outranked: 'forward[s|] <ID {{id}}|IDs> unchecked' },
       caption: {
         by: 'how',
         outranked:
@@ -74,6 +75,7 @@ export const winsOnAnyId = defineBug({
     CR4: NEVER_REACHED,
     CR5: {
       lines: ['for any x: leader := i; send ELECTED(id) to successor'],
+      row: { foreign: 'take[s|] over on another ID' },
       caption: {
         by: 'how',
         foreign:
@@ -110,6 +112,7 @@ export const electedNotForwarded = defineBug({
   changes: {
     CR7: {
       lines: ['on ELECTED(x), x ≠ id: leader := x; do not forward the message'],
+      row: 'follow[s|] {{holder, node}} and tell[s|] no one',
       caption:
         '{{node, Node}} learns that {{holder, node}} is the coordinator, but does not forward ELECTED({{id}}).',
     },

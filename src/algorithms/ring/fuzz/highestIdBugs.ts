@@ -38,6 +38,7 @@ export const alwaysReplacesId = defineBug({
   changes: {
     HI2: {
       lines: ['else: forward ELECTION(id)'],
+      row: { outranked: 'replace[s|] <ID {{id}}|IDs> unchecked' },
       caption: {
         by: 'how',
         outranked:
@@ -72,6 +73,7 @@ export const deadNodeNotSkipped = defineBug({
   changes: {
     PA3: {
       lines: ['when ackWait expires: drop the message'],
+      row: 'get[s|] no ACK and give[s|] up',
       caption:
         '{{node, Node}} gets no ACK from {{silent, node}}, and drops the message instead of skipping that node.',
     },
@@ -102,6 +104,7 @@ export const noElectionRetry = defineBug({
   changes: {
     HI7: {
       lines: ['when the restart timer expires with no leader: keep waiting'],
+      row: 'time[s|] out and [does|do] nothing',
       caption: '{{node, Node}} gets no announcement in time, but does not start an election.',
     },
   },
@@ -128,6 +131,7 @@ export const noDuplicateCheck = defineBug({
     PA6: {
       priority: 1,
       lines: ['on a message that i has already seen: handle it again'],
+      row: 'handle[s|] <a duplicate|duplicates>',
       caption:
         '{{node, Node}} has already seen this {{type}} message, started by {{origin, node}}, but handles it again.',
     },

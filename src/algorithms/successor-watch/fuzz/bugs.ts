@@ -37,6 +37,7 @@ export const takesOverFromAnyone = defineBug({
     CK4: { caption: '{{node, Node}} has no reply from {{target, node}} yet.' },
     TO1: { lines: ['take over, whoever the successor was'] },
     LD1: {
+      row: { leaderSilent: 'take[s|] over without checking' },
       caption: {
         ...(rules['LD1']?.caption as CaptionVariants),
         leaderSilent:
@@ -83,6 +84,7 @@ export const ignoresPromise = defineMajorityBug({
   changes: {
     AK3: { lines: ['ignore any promise to another node'] },
     AK4: {
+      row: 'support[s|] {{peers}} unchecked',
       caption:
         '{{node, Node}} gives {{from, node}} its ACK for epoch {{epoch}}, without checking for a promise to another node.',
     },

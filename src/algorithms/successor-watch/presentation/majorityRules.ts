@@ -19,6 +19,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: OURS,
     if: 'i has promised another node',
     do: 'wait until the promise ends',
+    row: 'wait[s|] for [its|their] promise to end',
     caption:
       '{{node, Node}} waits to propose itself, because its promise to {{other, node}} has not ended.',
     getValues: ({ after }) => ({ other: after.stable.supports }),
@@ -32,6 +33,14 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       '  send NEW_LEADER(epoch) to all',
       '  without a majority, retry after the reply timeout',
     ],
+    row: {
+      leaderSilent: 'suspect[s|] {{target, node}} and run[s|]',
+      noneLeft: 'suspect[s|] {{target, node}} and run[s|]',
+      unconfirmed: 'step[s|] down and run[s|] again',
+      laterEpoch: 'step[s|] down and run[s|] again',
+      retry: 'run[s|] again< in epoch {{epoch}}|>',
+      other: 'run[s|] for leader',
+    },
     caption: {
       by: 'why',
       highest: `{{node, Node}} has the highest ID. ${ASKS}`,
@@ -48,6 +57,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: OURS,
     if: 'j < i',
     do: 'reply NACK; stop',
+    row: 'refuse[s|] {{peers}}: lower ID',
     caption: '{{node, Node}} refuses {{from, node}}, which has a lower ID.',
   },
   NL3: {
@@ -56,6 +66,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     if: 'i is a candidate or the leader',
     do: ['become a follower (a candidate also does so on ALIVE)'],
     priority: 1,
+    row: 'yield[s|] to {{peers}}',
     caption: '{{node, Node}} yields to {{from, node}}, which has a higher ID.',
   },
   AK2: {
@@ -63,6 +74,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: COURSE,
     if: 'e <= epoch',
     do: 'reply NACK; stop',
+    row: 'refuse[s|] {{peers}}: epoch taken',
     caption:
       '{{node, Node}} sends {{from, node}} no ACK for epoch {{epoch}}, because it has already supported a node in epoch {{latest}}.',
   },
@@ -71,6 +83,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: OURS,
     if: 'i has promised another node',
     do: 'reply NACK; stop',
+    row: 'refuse[s|] {{peers}}: still promised',
     caption:
       '{{node, Node}} refuses {{from, node}}, because its promise to {{other, node}} has not ended.',
     getValues: ({ after }) => ({ other: after.stable.supports }),
@@ -79,6 +92,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     group: ON_NEW_LEADER,
     source: COURSE,
     do: ['epoch := e; write it to disk', 'promise j for one lease; reply ACK(e)'],
+    row: 'support[s|] {{peers}}',
     caption:
       '{{node, Node}} gives {{from, node}} its only ACK for epoch {{epoch}}, and writes that to disk first.',
   },
@@ -87,6 +101,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: OURS,
     if: 'e < epoch',
     do: 'reply NACK',
+    row: 'refuse[s|] {{peers}}: old epoch',
     caption:
       '{{node, Node}} refuses {{from, node}} as the leader of epoch {{epoch}}, because it is already in epoch {{latest}}.',
   },
@@ -98,6 +113,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       'else: leader := j; epoch := e; promise j for one lease',
       '  to CONFIRM, reply CONFIRMED(e)',
     ],
+    row: { COMMIT: 'follow[s|] {{from, node}}', other: 'confirm[s|] {{peers}}' },
     caption: {
       by: 'type',
       COMMIT: '{{node, Node}} receives COMMIT, and follows {{from, node}} in epoch {{epoch}}.',
@@ -110,6 +126,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: COURSE,
     if: 'i is a candidate that proposed e less than a lease ago',
     do: ['count the ACK'],
+    row: 'count[s|] <an ACK|ACKs>',
     caption:
       '{{node, Node}} counts the ACK from {{from, node}} for epoch {{epoch}}, but has no majority yet.',
   },
@@ -121,6 +138,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       '  if ACKs, with its own, are a majority of all nodes:',
       '    leader := i; send COMMIT(e) to all',
     ],
+    row: '[is|are] elected leader',
     caption: {
       by: 'total',
       1: '{{node, Node}} is the only node, so it becomes the leader of epoch {{epoch}}.',
@@ -137,6 +155,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: OURS,
     else: { of: 'CM1', if: 'i no longer collects ACKs for e' },
     do: 'else: ignore the ACK',
+    row: 'ignore[s|] <a late ACK|late ACKs>',
     caption:
       '{{node, Node}} no longer collects ACKs for epoch {{epoch}}, and ignores the one from {{from, node}}.',
   },
@@ -144,6 +163,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     group: ON_REPLY,
     source: OURS,
     do: 'on NACK: note the epoch of j',
+    row: '[is|are] refused',
     caption: '{{node, Node}} learns that {{from, node}} has refused it for epoch {{epoch}}.',
   },
   NK2: {
@@ -151,6 +171,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: OURS,
     if: ['i is the leader', 'the epoch of j > epoch'],
     do: 'step down',
+    row: 'see[s|] a later epoch and step[s|] down',
     caption: '{{node, Node}} stops leading, because {{from, node}} is in a later epoch.',
   },
   LS1: {
@@ -158,6 +179,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
     source: OURS,
     if: 'i is the leader',
     lines: ['every confirmation interval: send CONFIRM(epoch) to all'],
+    row: 'ask[s|] to renew [its|their] lease',
     caption: '{{node, Node}} asks everyone to confirm that it still leads epoch {{epoch}}.',
     getValues: ({ after }) => ({ epoch: after.stable.epoch }),
   },
@@ -169,6 +191,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       'on CONFIRMED(e): count the lease from the latest',
       '  request that a majority has granted',
     ],
+    row: 'count[s|] <a confirmation|confirmations>',
     caption: '{{node, Node}} notes that {{from, node}} has confirmed epoch {{epoch}}.',
   },
   LS3: {
@@ -179,6 +202,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       'when the lease ends: step down',
       'after stepping down without a successor: take over again',
     ],
+    row: 'step[s|] down: lease expired',
     caption: '{{node, Node}} stops leading, because no majority renewed its lease.',
   },
 };

@@ -26,6 +26,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: COURSE,
     else: { of: 'ST1', if: 'an ID is higher than i' },
     do: 'else: successor := the next higher ID; send it PING',
+    row: 'watch[es|] <{{next, node}}|the next ID up>',
     caption:
       '{{node, Node}} watches {{next, node}}, the next higher ID, and checks that it is alive.',
   },
@@ -33,6 +34,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     group: START,
     source: OURS,
     do: 'with an initial leader: adopt it; successor := the next higher ID',
+    row: { leader: 'start[s|] as leader', other: 'watch[es|] <{{next, node}}|the next ID up>' },
     caption: {
       by: 'role',
       leader: '{{node, Node}} starts as the leader.',
@@ -51,6 +53,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: COURSE,
     if: 'i has a successor',
     lines: ['every check interval:', '  send PING to the successor, and await its reply'],
+    row: 'check[s|] on <{{target, node}}|the next ID up>',
     caption: '{{node, Node}} checks that its successor, {{target, node}}, is still alive.',
   },
   CK2: {
@@ -58,6 +61,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     if: 'i has skipped or replaced an ID',
     lines: ['  send PING to every ID that i has skipped or replaced'],
+    row: { '1': 'check[s|] on silent {{other, node}}', other: 'check[s|] on silent nodes' },
     caption: {
       by: 'skips',
       1: '{{node, Node}} checks whether {{other, node}}, which went silent, is back.',
@@ -72,6 +76,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     group: CHECKING,
     source: COURSE,
     do: 'on PING: reply ALIVE',
+    row: 'answer[s|] <{{peers}}|checks>',
     caption: '{{node, Node}} tells {{from, node}} that it is alive.',
   },
   CK4: {
@@ -79,6 +84,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     if: 'the successor has not replied',
     lines: ['after a quarter of the reply timeout: show the reply as overdue'],
+    row: '[has|have] no reply yet',
     caption:
       '{{node, Node}} has no reply from {{target, node}} yet. A watcher replaces a silent leader, but skips any other silent node.',
   },
@@ -88,6 +94,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     if: 'j is the successor',
     do: 'wait until the next check',
     priority: -1,
+    row: 'hear[s|] from <{{peers}}|the next ID up>',
     caption: '{{node, Node}} hears from its successor, {{from, node}}, and keeps watching it.',
   },
   AL2: {
@@ -96,6 +103,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     if: 'i has skipped or replaced j',
     do: 'successor := j',
     priority: -1,
+    row: 'watch[es|] {{peers}} again',
     caption:
       '{{node, Node}} hears from {{from, node}}, which had gone silent, and watches it again.',
   },
@@ -105,6 +113,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     if: 'no ID is above the successor',
     lines: ['else if no ID is above the successor: take over'],
+    row: 'give[s|] up on {{target, node}}',
     caption: '{{node, Node}} gives up on {{target, node}}, and has no higher ID left to watch.',
   },
   TO3: {
@@ -112,6 +121,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: COURSE,
     else: { of: 'TO2', if: 'an ID is above the successor' },
     do: 'else: successor := the next ID up; send it PING',
+    row: 'skip[s|] {{target, node}}',
     caption:
       '{{node, Node}} times out on {{target, node}}, which was not its leader. It now watches {{next, node}}, the next ID up.',
   },
@@ -123,6 +133,11 @@ export const rules: TypedRuleTable<WatchState, Params> = {
     group: ANNOUNCE,
     source: COURSE,
     do: 'take over: leader := i; send LEADER to all',
+    row: {
+      highest: 'take[s|] over as the highest ID',
+      stays: 'stay[s|] leader',
+      other: 'suspect[s|] {{target, node}}, take[s|] over',
+    },
     caption: {
       by: 'why',
       highest: '{{node, Node}} has the highest ID, so it becomes the leader and tells everyone.',
@@ -139,6 +154,7 @@ export const rules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     if: 'j > i',
     lines: ['on LEADER from j:', '  if j > i: leader := j'],
+    row: { leader: 'step[s|] down for {{from, node}}', other: 'follow[s|] {{from, node}}' },
     caption: {
       by: 'was',
       leader: '{{node, Node}} yields to {{from, node}}, a leader with a higher ID.',
@@ -150,6 +166,7 @@ export const rules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     else: { of: 'LD2', if: 'j < i' },
     do: '  else: do not follow j',
+    row: 'reject[s|] {{peers}} as too low',
     caption: '{{node, Node}} does not follow {{from, node}}, which has a lower ID.',
   },
   LD4: {
@@ -157,6 +174,7 @@ export const rules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     if: 'i is the leader',
     lines: ['on LEADER or PING from a lower leader:', '  if i is the leader: send LEADER to all'],
+    row: 'announce[s|] [itself|themselves] again',
     caption:
       '{{node, Node}} hears from {{from, node}}, a leader with a lower ID, and announces itself again.',
   },
@@ -168,6 +186,7 @@ export const rules: TypedRuleTable<WatchState, Params> = {
       'on ALIVE in which the successor names another leader:',
       '  if i accepted no LEADER within the reply timeout: follow that leader',
     ],
+    row: 'follow[s|] {{leader, node}}',
     caption:
       '{{node, Node}} now follows {{leader, node}}, the leader that its successor’s reply names.',
   },

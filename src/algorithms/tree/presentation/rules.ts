@@ -16,6 +16,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'the node is asleep',
     do: 'wake up, and send WAKEUP to all neighbors',
+    row: 'start[s|] the election',
     caption: '{{node, Node}} starts the election by sending WAKEUP to all its neighbors.',
   },
   TE2: {
@@ -24,6 +25,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the node is asleep',
     do: 'wake up, and send WAKEUP to all neighbors',
     priority: 1,
+    row: 'wake[s|] up',
     caption:
       '{{node, Node}} wakes up and sends WAKEUP to all its neighbors, including {{from, node}}.',
   },
@@ -32,6 +34,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'the sender’s WAKEUP is missing',
     do: ['count it', 'if it was the last one: handle the queued tokens'],
+    row: 'get[s|] <a wakeup|wakeups>',
     caption: {
       by: 'phase',
       wakeup:
@@ -50,6 +53,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'a WAKEUP is missing',
     do: 'queue the token',
+    row: 'queue[s|] <a token|tokens>',
     caption:
       '{{node, Node}} queues the token from {{from, node}}, because it still needs a WAKEUP from {{wakeups, node}}.',
     getValues: ({ after }) => ({ wakeups: formatNameList(after.missingWakeups) }),
@@ -59,6 +63,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'the sender’s token is missing',
     lines: ['else if the sender’s token is missing:', '  count it; highest := max(highest, id)'],
+    row: { TOKEN: 'count[s|] <a token|tokens>', other: 'count[s|] the queued tokens' },
     caption: {
       by: 'type',
       TOKEN:
@@ -78,6 +83,10 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'exactly one neighbor’s token is missing',
     do: ['parent := that neighbor', 'send TOKEN(highest) to the parent'],
     priority: 2,
+    row: {
+      inner: 'pass[es|] <ID {{highest}}|the highest IDs> on',
+      other: 'send[s|] [its|their] own ID',
+    },
     caption: {
       by: 'position',
       wokenLeaf:
@@ -100,6 +109,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'send TOKEN(highest) to all neighbors except the parent',
     ],
     priority: 3,
+    row: { leader: '[has|have] the highest ID and win[s|]', other: 'follow[s|] {{leader, node}}' },
     caption: {
       by: 'position',
       leader:

@@ -13,6 +13,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'the node is in no election',
     do: ['election := own ID; best := this node', 'send ELECTION(election) to all neighbors'],
+    row: 'start[s|] <election {{election}}|elections>',
     caption:
       '{{node, Node}} is the source of election {{election}}, and sends ELECTION to all its neighbors.',
     getValues: ({ after }) => ({ election: after.election }),
@@ -27,6 +28,11 @@ export const rules: TypedRuleTable<State, Params> = {
       '  send ELECTION(election) to all other neighbors',
     ],
     priority: 1,
+    row: {
+      joinsAsLeaf: 'join[s|] and report[s|] <capacity {{capacity}}|capacities>',
+      switchesAsLeaf: 'join[s|] and report[s|] <capacity {{capacity}}|capacities>',
+      other: 'join[s|] <election {{election}}|elections>',
+    },
     caption: {
       by: 'how',
       joins:
@@ -48,6 +54,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'id < election',
     do: 'discard the message',
+    row: 'ignore[s|] <election {{election}}|lower elections>',
     caption:
       '{{node, Node}} is in the higher election {{current}}, so it does not answer {{from, node}}. Election {{election}} can never finish.',
   },
@@ -56,6 +63,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'the sender is not the parent',
     lines: ['if id = election and the sender is not the parent:', '  reply with an empty ACK'],
+    row: 'already [has|have] a parent',
     caption:
       '{{node, Node}} is already in election {{election}}, so it answers {{from, node}} at once with an empty ACK. Their edge is not in this election’s tree.',
     getValues: ({ after }) => ({ election: after.election }),
@@ -65,6 +73,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'id ≠ election',
     do: 'discard the message',
+    row: 'discard[s|] <an old ACK|old ACKs>',
     caption:
       '{{node, Node}} is no longer in election {{election}}, so it discards the ACK from {{from, node}}.',
   },
@@ -77,6 +86,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'if it names a node: the sender is a child',
       'if that node has a higher (capacity, ID) than best: best := that node',
     ],
+    row: 'count[s|] <an ACK|ACKs>',
     caption: {
       by: 'content',
       empty:
@@ -96,6 +106,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'no ACK is missing',
     do: 'send ACK(election, best) to the parent',
+    row: 'report[s|] {{best, node}} as best',
     caption:
       '{{node, Node}} has all its ACKs. It tells its parent, {{parent, node}}, that the best node in its subtree is {{best, node}}, with capacity {{capacity}}.',
     getValues: ({ after: { parent, best, bestCapacity } }) => ({
@@ -109,6 +120,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'no ACK is missing',
     do: ['leader := best', 'send LEADER(best) to the children'],
+    row: 'announce[s|] {{best, node}} as best',
     caption:
       '{{node, Node}} has all its ACKs, so it knows that the best node in the network is {{best, node}}, with capacity {{capacity}}. It announces {{best, node}} as the leader.',
     getValues: ({ after: { best, bestCapacity } }) => ({ best, capacity: bestCapacity }),
@@ -118,6 +130,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'the node knows no leader',
     do: ['leader := the announced node', 'send LEADER to the children'],
+    row: { winner: 'learn[s|] that [it leads|they lead]', other: 'follow[s|] {{leader, node}}' },
     caption: {
       by: 'position',
       winner: '{{node, Node}} learns that it has won, and becomes the leader.',

@@ -21,6 +21,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
     source: LEARNER,
     if: 'not LEADING',
     do: 'refuse the connection with CLOSE',
+    row: 'turn[s|] {{peers}} away',
     caption:
       '{{from, Node}} sends FOLLOWERINFO, but {{node, node}} has not been elected and closes the connection.',
   },
@@ -30,6 +31,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       'if LEADING: add the sender to learners',
       '  if an epoch has been proposed: reply LEADERINFO(epoch)',
     ],
+    row: { itself: 'count[s|] [itself|themselves]', other: 'admit[s|] {{peers}}' },
     caption: {
       by: 'who',
       itself: '{{node, Node}} counts itself toward the quorum it needs.',
@@ -49,6 +51,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       '    acceptedEpoch := epoch; persist; send LEADERINFO(epoch) to all learners',
       '    restart the initLimit timer',
     ],
+    row: 'propose[s|] <epoch {{epoch}}|new epochs>',
     caption:
       'With {{majority}} of {{voters}} servers connected, {{node, node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
   },
@@ -57,6 +60,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
     source: LEARNER,
     if: 'epoch = acceptedEpoch',
     do: 'reply with an ACKEPOCH that does not count toward the quorum',
+    row: 'already accepted <epoch {{epoch}}|the epoch>',
     caption:
       '{{node, Node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from, node}} does not count toward the quorum.',
   },
@@ -67,6 +71,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       'if epoch > acceptedEpoch: acceptedEpoch := epoch; persist',
       '  reply ACKEPOCH(currentEpoch, last zxid); restart the initLimit timer',
     ],
+    row: 'accept[s|] <epoch {{epoch}}|new epochs>',
     caption:
       '{{node, Node}} accepts epoch {{epoch}} from {{from, node}} and will not accept that epoch from any other server.',
   },
@@ -79,12 +84,14 @@ export const activationRules: TypedRuleTable<State, Params> = {
       'sender’s log > my log (epoch, last zxid)',
     ],
     do: 'reply CLOSE',
+    row: 'find[s|] {{peers}} ahead',
     caption:
       '{{from, Node}}’s log is ahead of {{node, node}}’s, so {{node, node}} should not have been elected. It closes the connection.',
   },
   AE1: {
     ...onAckEpoch,
     do: 'else: record the sender’s last zxid; count the ACKEPOCH unless it is a repeat',
+    row: { true: 'count[s|] <an acceptance|acceptances>', other: '[does|do] not count {{peers}}' },
     caption: {
       by: 'counts',
       true: '{{from, Node}} has accepted epoch {{epoch}} from {{node, node}}.',
@@ -97,6 +104,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
     ...onAckEpoch,
     if: 'NEWLEADER has already been sent',
     do: 'send NEWLEADER to this follower too',
+    row: 'synchronize[s|] {{peers}}',
     caption:
       '{{node, Node}} sends NEWLEADER to {{from, node}} to synchronize its log for epoch {{epoch}}.',
   },
@@ -107,6 +115,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       'currentEpoch := epoch; persist',
       'send each follower NEWLEADER with its missing transactions; restart the initLimit timer',
     ],
+    row: 'synchronize[s|] the followers',
     caption:
       '{{majority}} of {{voters}} servers have accepted epoch {{epoch}}, so {{node, node}} sends NEWLEADER to synchronize their logs.',
   },
@@ -117,6 +126,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       'log := the leader’s log; currentEpoch := epoch; persist',
       '  reply ACK; restart the initLimit timer',
     ],
+    row: '[copies|copy] the log of {{peers}}',
     caption: {
       by: 'what',
       entries_one:
@@ -132,6 +142,10 @@ export const activationRules: TypedRuleTable<State, Params> = {
   AK1: {
     ...onAck,
     do: 'record the last zxid that the sender has stored',
+    row: {
+      own: 'store[s|] [its|their] own log',
+      other: 'count[s|] <an acknowledgment|acknowledgments>',
+    },
     caption: {
       by: 'whose',
       own: '{{node, Node}} has written its own log to disk in epoch {{epoch}} (last zxid: {{stored}}).',
@@ -148,6 +162,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
     source: INTERNALS,
     if: 'ACKs for NEWLEADER >= quorum',
     do: 'start serving; send UPTODATE to those followers',
+    row: '[has|have] a quorum and lead[s|]',
     caption:
       '{{majority}} of {{voters}} servers have synchronized, so {{node, node}} becomes the leader in epoch {{epoch}} and starts serving.',
   },
@@ -156,12 +171,14 @@ export const activationRules: TypedRuleTable<State, Params> = {
     if: 'this is a follower’s first ACK while serving',
     do: 'reply UPTODATE',
     priority: 1,
+    row: 'gain[s|] <a follower|followers>',
     caption: '{{from, Node}} has joined {{node, node}} in epoch {{epoch}}.',
   },
   UD1: {
     group: 'On UPTODATE from the leader',
     source: INTERNALS,
     do: 'start serving; become LOOKING if the leader is silent for syncLimit',
+    row: 'follow[s|] {{from, node}}',
     caption: '{{node, Node}} has caught up with {{from, node}} and follows it in epoch {{epoch}}.',
   },
 };

@@ -37,6 +37,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     group: 'On start',
     source: RUN,
     do: 'acceptedEpoch, currentEpoch := 0; become LOOKING',
+    row: 'vote[s|] for [itself|themselves]',
     caption: '{{node, Node}} starts in the LOOKING state and votes for itself in round {{round}}.',
   },
   ST2: {
@@ -49,6 +50,11 @@ export const electionRules: TypedRuleTable<State, Params> = {
       '  any other server starts connected to the leader and waits for NEWLEADER',
       '  the leader sends the missing transactions before its first broadcast',
     ],
+    row: {
+      looking: 'vote[s|] for [itself|themselves]',
+      leading: 'start[s|] as leader',
+      other: 'start[s|] as <a follower|followers>',
+    },
     caption: {
       by: 'as',
       looking:
@@ -67,6 +73,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     group: 'On restart',
     source: RUN,
     do: ['load acceptedEpoch, currentEpoch and log from disk', 'become LOOKING'],
+    row: 'vote[s|] for [itself|themselves]',
     caption:
       '{{node, Node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
   },
@@ -88,6 +95,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       '  notTimeout := min(2 x notTimeout, 60 s)',
       '  send NOTIFICATION to all servers, including self',
     ],
+    row: 'repeat[s|] [its|their] vote',
     caption:
       '{{node, Node}} times out waiting for notifications and resends its vote for {{choice, node}}. The next timeout is {{silenceMs, duration}}.',
   },
@@ -101,6 +109,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     ...onAny,
     if: ['state is not LOOKING', 'the sender is LOOKING'],
     do: 'reply with my vote and state',
+    row: 'tell[s|] {{peers}} who leads',
     caption: {
       by: 'as',
       LEADING:
@@ -119,6 +128,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     ...onFinalizing,
     if: 'n.vote <= vote (epoch, zxid, ID)',
     do: ['discard the notification', 'restart the finalizeWait timer'],
+    row: 'wait[s|] for a better vote',
     caption: {
       by: 'whose',
       own: '{{node, Node}} receives its own vote for {{senderChoice, node}} and waits another {{finalizeMs, duration}}.',
@@ -133,6 +143,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     ...onLooking,
     if: 'n.round < round',
     do: 'ignore the vote',
+    row: 'answer[s|] <a vote|votes> from an old round',
     caption: {
       by: 'while',
       looking:
@@ -149,6 +160,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       'round := n.round; recvset := empty',
       'vote := the better of n.vote and my initial vote; broadcast vote',
     ],
+    row: 'catch[es|] up and vote[s|] for {{choice, node}}',
     caption:
       '{{from, Node}} is already in round {{round}}, so {{node, node}} discards the votes from its older round and votes for {{choice, node}}.',
   },
@@ -159,6 +171,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       'if n.round = round and n.vote > vote (epoch, zxid, ID):',
       '  vote := n.vote; broadcast vote',
     ],
+    row: 'switch[es|] to {{choice, node}}',
     caption:
       '{{from, Node}} sends a better vote, so {{node, node}} now votes for {{choice, node}}. Votes are ranked by epoch, then zxid, then server ID.',
   },
@@ -166,6 +179,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     ...onLooking,
     do: 'recvset[sender] := n.vote',
     priority: -1,
+    row: 'count[s|] <a vote|votes>',
     caption: {
       by: 'vote',
       own: '{{node, Node}} counts its own vote for {{senderChoice, node}}. Votes are ranked by epoch, then zxid, then server ID.',
@@ -179,6 +193,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     ...onLooking,
     if: 'matching votes in recvset >= quorum',
     do: 'start the finalizeWait timer',
+    row: 'see[s|] a quorum for {{leader, node}}',
     caption:
       '{{count}} of {{voters}} servers vote for {{leader, node}}, forming a quorum. Before deciding, {{node, node}} waits {{finalizeMs, duration}} for a better vote.',
   },
@@ -193,6 +208,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       'if n.round = round: recvset[sender] := n.vote',
       '  if a quorum in recvset agrees and checkLeader passes: decide on n.vote',
     ],
+    row: { self: 'win[s|] the vote', other: 'join[s|] {{leader, node}}' },
     caption: {
       by: 'whom',
       self: 'A quorum votes for {{leader, node}} in this round. It is elected, but becomes the leader only after a quorum joins it.',
@@ -204,6 +220,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
   NO7: {
     ...onFollowingOrLeading,
     do: 'else: outofelection[sender] := n.vote',
+    row: 'hear[s|] of a leader',
     caption: {
       by: 'state',
       LEADING:
@@ -223,6 +240,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       '  if a quorum in outofelection agrees and checkLeader passes:',
       '    round := n.round; decide on n.vote',
     ],
+    row: { self: 'win[s|] the vote', other: 'join[s|] {{leader, node}}' },
     caption: {
       by: 'whom',
       self: 'A quorum already follows {{leader, node}}. It is elected, but becomes the leader only after a quorum joins it.',
@@ -235,6 +253,11 @@ export const electionRules: TypedRuleTable<State, Params> = {
     group: 'When finalizeWait expires',
     source: FLE,
     do: 'if still finalizing: decide on my vote',
+    row: {
+      self: 'win[s|] the vote',
+      'self, by hand': 'win[s|] the vote',
+      other: 'settle[s|] on {{leader, node}}',
+    },
     caption: {
       by: 'how',
       other:

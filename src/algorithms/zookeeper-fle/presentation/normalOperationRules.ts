@@ -16,6 +16,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     source: 'added for this simulation',
     if: 'not the active leader',
     do: 'reject the request and name the leader, if known',
+    row: 'reject[s|] <a request|requests>',
     caption: {
       by: 'knows',
       true: '{{node, Node}} is not the leader, so it rejects the request and refers the client to {{leader, node}}.',
@@ -30,6 +31,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
       'else: append the request to the log; persist',
       '  send PROPOSAL to every follower that has been sent NEWLEADER',
     ],
+    row: 'propose[s|] <a transaction|transactions>',
     caption:
       '{{node, Node}} logs the request as transaction {{zxid}} and proposes it to its followers.',
   },
@@ -37,6 +39,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     group: 'On PROPOSAL from the leader',
     source: MESSAGING,
     do: 'if its zxid is the next in sequence: append it to the log; persist; reply ACK',
+    row: 'log[s|] <a transaction|transactions>',
     caption: '{{node, Node}} appends transaction {{zxid}} from {{from, node}} to its log.',
   },
   CO1: {
@@ -44,6 +47,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     source: MESSAGING,
     if: 'zxid stored by a quorum > committed',
     do: 'commit up to that zxid; send COMMIT',
+    row: 'commit[s|] <a transaction|transactions>',
     caption:
       '{{majority}} of {{voters}} servers have stored transaction {{committed}}, so {{node, node}} commits it.',
   },
@@ -51,6 +55,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     group: 'On COMMIT from the leader',
     source: LEARNER,
     do: 'commit the transaction locally',
+    row: 'learn[s|] of a commit',
     caption:
       '{{node, Node}} learns from {{from, node}} that transaction {{committed}} is committed.',
   },
@@ -61,18 +66,21 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
       'responsive = heard from within syncLimit (initLimit until it acknowledges NEWLEADER)',
       'if responsive servers < quorum: become LOOKING',
     ],
+    row: 'step[s|] down: no quorum',
     caption:
       '{{node, Node}} has lost contact with a quorum ({{majority}} of {{voters}} servers), so it steps down and returns to LOOKING in round {{round}}.',
   },
   PI1: {
     ...onPingDue,
     do: 'else: send PING to every follower that has acknowledged NEWLEADER',
+    row: 'ping[s|] the followers',
     caption: '{{node, Node}} sends PING to its followers so that they do not start a new election.',
   },
   PG1: {
     group: 'On PING from the leader',
     source: LEARNER,
     do: 'reply PING; restart the syncLimit timer',
+    row: 'answer[s|] <a ping|pings>',
     caption:
       '{{node, Node}} receives PING from {{from, node}} and replies to confirm that it is still following.',
   },
@@ -80,6 +88,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     group: 'On PING from a follower',
     source: LEADER,
     do: 'mark the follower as responsive; record the last zxid it has stored',
+    row: 'hear[s|] from {{peers}}',
     caption:
       '{{node, Node}} receives a reply to its PING, which confirms that {{from, node}} is still following.',
   },
@@ -88,6 +97,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     source: 'Learner.java; gap detection added for this simulation',
     if: 'its epoch is older than acceptedEpoch or an earlier message is missing',
     do: ['become LOOKING'],
+    row: 'leave[s|] {{peers}} and vote[s|] again',
     caption: {
       by: 'what',
       LEADERINFO:
@@ -105,6 +115,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     group: 'When the leader is silent for syncLimit',
     source: LEARNER,
     do: 'if FOLLOWING: become LOOKING',
+    row: 'give[s|] up on {{lost, node}}',
     caption: {
       by: 'isSilent',
       true: '{{node, Node}} times out waiting to hear from {{lost, node}} and returns to LOOKING in round {{round}}.',
@@ -117,6 +128,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     group: 'When initLimit expires',
     source: LEADER,
     do: 'if not yet serving: become LOOKING',
+    row: { LEADING: 'get[s|] too few followers', other: 'fail[s|] to join {{lost, node}}' },
     caption: {
       by: 'was',
       LEADING:
@@ -131,6 +143,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     source: LEADER,
     if: 'LEADING and the sender is in learners',
     do: 'remove the sender from learners',
+    row: 'lose[s|] <a follower|followers>',
     caption: '{{from, Node}} is no longer following {{node, node}}.',
   },
   CL2: {
@@ -140,12 +153,14 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
       'if the leader sent it in reply to FOLLOWERINFO:',
       '  retry after a delay, up to five attempts in total',
     ],
+    row: '[is|are] turned away',
     caption:
       '{{from, Node}} refuses the connection, so {{node, node}} will retry in {{connectMs, duration}}.',
   },
   CL3: {
     ...onClose,
     do: 'if the leader sent it at any other time: become LOOKING',
+    row: 'lose[s|] {{peers}} and vote[s|] again',
     caption:
       '{{from, Node}} has closed the connection, so {{node, node}} returns to LOOKING in round {{round}}.',
   },
@@ -153,6 +168,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     group: 'When the connection retry timer fires',
     source: LEARNER,
     do: 'send FOLLOWERINFO again',
+    row: '[tries|try] {{leader, node}} again',
     caption: '{{node, Node}} tries again to join {{leader, node}} by resending FOLLOWERINFO.',
   },
 };

@@ -54,6 +54,7 @@ export const noRecheckAfterWatch = defineBug({
   changes: {
     EL4: {
       lines: ['if it is the watched znode: become the leader'],
+      row: 'lead[s|] without checking',
       caption:
         '{{node, Node}}’s watch fires. It becomes the leader without checking that it is first in the queue.',
     },
@@ -84,6 +85,7 @@ export const ignoresDisconnect = defineBug({
   changes: {
     EL5: {
       lines: ['if acting as leader: keep acting as leader'],
+      row: 'lead[s|] on while disconnected',
       caption:
         '{{node, Node}} is disconnected and cannot tell whether it is still the leader, but keeps acting as leader.',
     },

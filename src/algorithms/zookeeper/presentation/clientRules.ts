@@ -45,6 +45,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: CLIENT,
     do: 'session := none; pick a random server',
     priority: 1,
+    row: 'connect[s|] to {{server, node}}',
     caption: '{{node, Node}} starts and sends Connect to {{server, node}} to open a session.',
     getValues: getConnectValues,
   },
@@ -52,6 +53,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     group: 'Connect',
     source: CLIENT,
     do: 'send Connect{session} to the server',
+    row: 'connect[s|] to {{server, node}}',
     caption: '{{node, Node}} sends Connect to {{server, node}}.',
     getValues: getConnectValues,
   },
@@ -59,6 +61,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     group: 'Connect',
     source: CLIENT,
     do: 'if refused or timed out: back off briefly, then try the next server',
+    row: 'fail[s|] to connect',
     caption: {
       by: 'how',
       refused:
@@ -79,6 +82,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     if: 'the reply contains no session',
     do: ['discard the expired session and its znode', 'connect with a new session'],
     priority: 1,
+    row: 'learn[s|] [its|their] session expired',
     caption:
       '{{node, Node}} learns that its session has expired and its znode is gone. It requests a new session.',
   },
@@ -86,6 +90,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
   CC3: {
     ...onReply,
     do: 'else: resume the existing session; read the queue',
+    row: 'resume[s|] [its|their] session',
     caption:
       '{{node, Node}} reconnects with its session intact and sends GetChildren to read the queue.',
   },
@@ -97,6 +102,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       'connect with a new session',
     ],
     priority: 1,
+    row: 'give[s|] up [its|their] session',
     caption: {
       by: 'byHand',
       true: '{{node, Node}} gives up on its session early and requests a new one.',
@@ -112,6 +118,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       'if the server is silent or a request is unanswered for 2/3 of the session timeout,',
       'or the connection is closed, or a packet is missing: disconnect',
     ],
+    row: 'lose[s|] [its|their] connection',
     caption: {
       by: 'how',
       silence:
@@ -129,6 +136,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: RECIPE,
     if: ['acting as leader', 'careful'],
     do: 'stop acting as leader',
+    row: 'step[s|] down: disconnected',
     caption:
       '{{node, Node}} is disconnected and cannot tell whether it is still the leader, so it steps down.',
   },
@@ -138,6 +146,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     if: 'waiting in the queue with no request pending',
     do: 'send GetChildren to poll for the leader',
     priority: -1,
+    row: 'ask[s|] who leads',
     caption:
       '{{node, Node}} sends GetChildren to {{server, node}} to see who is first in the queue. This also keeps its session alive.',
     getValues: ({ step }) => ({ server: findMessageRecipient(step, 'GetChildren') }),
@@ -147,6 +156,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: CLIENT,
     do: 'else: send Ping (at least every 10 s)',
     priority: -1,
+    row: 'ping[s|] {{server, node}}',
     caption: '{{node, Node}} sends Ping to {{server, node}} to keep its session alive.',
     getValues: ({ step }) => ({ server: findMessageRecipient(step, 'Ping') }),
   },
@@ -155,6 +165,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: CLIENT,
     do: 'reset the read timer',
     priority: -1,
+    row: '[is|are] still connected',
     caption:
       '{{node, Node}} receives PingReply from {{from, node}}, which confirms that it is still connected.',
   },
@@ -162,6 +173,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     group: 'To volunteer',
     source: RECIPE,
     do: 'send Create(/election/guid-n_, ephemeral, sequential)',
+    row: 'ask[s|] to join the queue',
     caption:
       '{{node, Node}} now has a session and sends Create to add an ephemeral sequential znode to the queue.',
   },
@@ -169,6 +181,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     group: 'On CreateReply',
     source: RECIPE,
     do: 'record my znode; read the queue',
+    row: 'own[s|] <znode {{znode}}|znodes>',
     caption:
       '{{node, Node}} now owns znode {{znode}} and sends GetChildren to see who is first in the queue.',
     getValues: ({ message }) => ({ znode: formatZnode(Number(message['node'])) }),
@@ -180,6 +193,11 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     if: 'the request was only a poll',
     do: 'follow the owner of the lowest znode',
     priority: -1,
+    row: {
+      self: '[is|are] first in the queue',
+      nobody: 'find[s|] the queue empty',
+      other: 'follow[s|] {{first, node}}',
+    },
     caption: {
       by: 'who',
       self: '{{node, Node}} learns from {{from, node}} that it owns the first znode in the queue.',
@@ -199,6 +217,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     if: 'no znode has my GUID',
     do: 'volunteer',
     priority: 1,
+    row: 'ask[s|] to join the queue again',
     caption: '{{node, Node}} cannot find its znode in the queue, so it sends Create.',
   },
   VO3: {
@@ -206,6 +225,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     if: 'a znode has my GUID but no CreateReply arrived',
     do: 'adopt that znode',
     priority: 1,
+    row: 'find[s|] [its|their] znode after all',
     caption:
       '{{node, Node}} finds its GUID in the queue, so its earlier Create succeeded after all.',
   },
@@ -214,6 +234,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     if: 'my znode has the lowest sequence number',
     do: 'become the leader',
     priority: 2,
+    row: '[is|are] first in the queue and lead[s|]',
     caption:
       '{{node, Node}}’s znode, {{znode}}, is the lowest, so {{node, node}} becomes the leader.',
     getValues: ({ after }) => ({ znode: formatZnode(Number(after.node)) }),
@@ -224,6 +245,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       'else: send Exists(preceding znode, watch)',
       '  herd variant: send Exists(lowest znode, watch)',
     ],
+    row: 'watch[es|] <{{other, node}}|the znodes ahead>',
     caption:
       '{{node, Node}} is not first in the queue, so it sets a watch on {{other, node}}’s znode, {{znode}}.',
     getValues: ({ message, after: { target } }) => {
@@ -238,12 +260,14 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     ...onExists,
     if: 'the znode exists',
     do: 'wait for the watch to fire',
+    row: 'wait[s|] in the queue',
     caption: '{{node, Node}}’s watch is set. It now waits for znode {{znode}} to be deleted.',
     getValues: ({ message }) => ({ znode: formatZnode(Number(message['node'])) }),
   },
   EL3: {
     ...onExists,
     do: 'else: read the queue again',
+    row: 'read[s|] the queue again',
     caption:
       'The znode that {{node, node}} tried to watch is already gone, so {{node, node}} reads the queue again.',
   },
@@ -251,6 +275,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     group: 'On NodeDeleted',
     source: RECIPE,
     do: 'if it is the watched znode: read the queue (do not assume leadership)',
+    row: 'wake[s|] and read[s|] the queue',
     caption:
       '{{node, Node}}’s watch on {{znode}} fires. It reads the queue again to see whether it is now first.',
     getValues: ({ message }) => ({ znode: formatZnode(Number(message['node'])) }),
@@ -259,6 +284,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     group: 'To resign',
     source: RECIPE,
     do: 'stop acting as leader; send Delete(my znode)',
+    row: 'resign[s|]',
     caption: '{{node, Node}} resigns and sends Delete to remove its znode from the queue.',
   },
   RS2: {
@@ -266,6 +292,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: RECIPE,
     do: 'forget my znode; volunteer again',
     priority: 1,
+    row: 'ask[s|] to join the queue again',
     caption:
       '{{node, Node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
   },

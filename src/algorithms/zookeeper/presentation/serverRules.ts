@@ -70,6 +70,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     group: 'On server start',
     source: SERVER,
     do: ['if standalone: serve clients', 'else: start an ensemble election'],
+    row: 'start[s|] up',
     caption: {
       by: 'servers',
       one: '{{node, Node}} starts and accepts client connections.',
@@ -82,6 +83,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     group: 'On server restart',
     source: SERVER,
     do: 'load the state from disk; start as usual',
+    row: '[is|are] back up',
     caption: {
       by: 'servers',
       one: '{{node, Node}} restarts and accepts client connections. Every session timeout is reset.',
@@ -93,6 +95,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ...onConnect,
     if: 'not serving',
     do: 'reply Closed',
+    row: 'turn[s|] {{peers}} away',
     caption:
       '{{node, Node}} rejects {{from, node}}’s connection. It cannot serve clients until it has an active ensemble leader.',
   },
@@ -100,6 +103,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ...onConnect,
     if: 'the client has no session',
     do: 'write(open session)',
+    row: 'open[s|] <a session|sessions>',
     caption: '{{node, Node}} begins to open a session for {{from, node}}.',
   },
   CN2: {
@@ -109,6 +113,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
       'else: move the session to this connection',
       '  on a follower: send Revalidate to the ensemble leader',
     ],
+    row: 'check[s|] <a session|sessions>',
     caption: {
       by: 'isAsking',
       true: '{{from, Node}} reconnects with its existing session, so {{node, node}} asks the ensemble leader to revalidate it.',
@@ -124,6 +129,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
       'move the session to the sending server',
       'reply RevalidateReply{last proposed transaction}',
     ],
+    row: 'check[s|] <a session|sessions>',
     caption: '{{node, Node}} {{action}} {{client, node}}’s session for {{from, node}}.',
     getValues: ({ step, message, after }) => {
       const { client, session } = message;
@@ -135,6 +141,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ...onAdmit,
     if: 'the session exists once all pending transactions are applied',
     do: 'send ConnectReply{session}',
+    row: 'confirm[s|] <a session|sessions>',
     caption:
       '{{node, Node}} confirms {{client, node}}’s session. The session expires if {{client, node}} is silent for {{timeoutMs, duration}}.',
     getValues: (ruleStep) => ({
@@ -145,6 +152,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
   CN5: {
     ...onAdmit,
     do: 'else: send ConnectReply{none} (session expired)',
+    row: 'report[s|] <an expired session|expired sessions>',
     caption: '{{node, Node}} notifies {{client, node}} that its session has expired.',
     getValues: ({ step }) => ({ client: findConnectReplyRecipient(step, false) }),
   },
@@ -153,6 +161,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: SERVER,
     if: 'the connection is unknown or an earlier packet is missing',
     do: 'reply Closed',
+    row: 'close[s|] <a connection|connections>',
     caption:
       'A message from {{from, node}} was lost or is out of date, so {{node, node}} closes the connection.',
   },
@@ -160,6 +169,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     group: 'On Gone',
     source: SERVER,
     do: 'drop the crashed client’s connection, but keep its session',
+    row: 'close[s|] <a connection|connections>',
     caption:
       '{{from, Node}} has crashed, so {{node, node}} closes the connection. The session stays open until it times out.',
   },
@@ -168,6 +178,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: SERVER,
     do: 'send PingReply',
     priority: -1,
+    row: 'get[s|] <a ping|pings>',
     caption: {
       by: 'isHead',
       true: '{{node, Node}} receives Ping from {{from, node}} and extends its session.',
@@ -184,6 +195,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: SERVER,
     do: 'send GetChildrenReply{local copy of the queue}',
     priority: -1,
+    row: 'list[s|] the queue',
     caption:
       '{{node, Node}} sends {{from, node}} the list of znodes in the queue, which shows who the leader is.',
   },
@@ -191,12 +203,14 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ...onExists,
     if: 'the znode exists',
     do: 'register a one-time watch',
+    row: 'set[s|] <a watch|watches>',
     caption:
       '{{node, Node}} registers {{from, node}}’s watch and will notify {{from, node}} when the znode is deleted.',
   },
   RD3: {
     ...onExists,
     do: 'else: reply that the znode does not exist',
+    row: 'find[s|] no znode to watch',
     caption:
       '{{node, Node}} replies that the znode {{from, node}} wants to watch no longer exists.',
   },
@@ -204,6 +218,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ...onWrite,
     source: LEARNER,
     do: 'on a follower: forward a Request to the ensemble leader',
+    row: 'forward[s|] <a write|writes>',
     caption: {
       by: 'asked',
       // Opening a session has no caption here because rule CN1 describes it.
@@ -222,6 +237,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: PREP,
     if: 'the session has moved to another connection or expired',
     do: 'drop the request',
+    row: 'drop[s|] <a stale request|stale requests>',
     caption:
       '{{node, Node}} drops a stale request, because its session has moved to another connection or expired.',
   },
@@ -230,6 +246,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
   TX2: {
     ...onCommitted,
     do: 'if a local client requested the write: reply to that client',
+    row: 'add[s|] <{{client, node}}|clients> to the queue',
     caption: {
       by: 'what',
       node: '{{node, Node}} creates {{client, node}}’s znode at the back of the queue.',
@@ -243,6 +260,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ...onCommitted,
     if: 'a watched znode was deleted',
     do: 'send NodeDeleted to each watcher',
+    row: 'delete[s|] a watched znode',
     caption:
       'A watched znode has been deleted, so {{node, node}} sends NodeDeleted to {{clients, node}}.',
     getValues: ({ step }) => ({ clients: formatNotifiedWatchers(step) }),
@@ -253,6 +271,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     if: 'number of active sessions on this follower > 0',
     do: 'send Touch{active sessions}',
     priority: -1,
+    row: 'report[s|] live sessions',
     caption:
       '{{node, Node}} sends Touch to the ensemble leader, {{server, node}}, to keep its clients’ sessions alive.',
     getValues: ({ step }) => ({ server: findMessageRecipient(step, 'Touch') }),
@@ -262,6 +281,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: LEARNER,
     do: 'extend the listed sessions',
     priority: -1,
+    row: 'extend[s|] sessions',
     caption: '{{node, Node}} receives Touch from {{from, node}} and extends the sessions it lists.',
   },
   EX1: {
@@ -273,6 +293,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
       '  write(close the session and delete its ephemeral znodes)',
     ],
     priority: 1,
+    row: 'expire[s|] <the session of {{clients, node}}|sessions>',
     caption: {
       by: 'what',
       sessions_one:
@@ -292,6 +313,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: TRACKER,
     if: 'now the ensemble leader',
     do: 'reset every session timeout',
+    row: 'lead[s|] the ensemble',
     caption:
       '{{node, Node}} is now the ensemble leader and resets every session timeout to {{timeoutMs, duration}}.',
     getValues: getTimeoutValues,
@@ -301,6 +323,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: LEARNER,
     if: 'now a follower',
     do: 'serve clients',
+    row: 'start[s|] serving clients',
     caption:
       '{{node, Node}} follows the ensemble leader, {{leader, node}}, and starts serving clients.',
     getValues: ({ after }) => ({ leader: after.leader }),
@@ -310,6 +333,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: LEARNER,
     if: 'previously serving and now without an ensemble leader',
     do: 'close all client connections',
+    row: 'stop[s|] serving clients',
     caption:
       '{{node, Node}} no longer has an ensemble leader, so it closes all client connections.',
   },

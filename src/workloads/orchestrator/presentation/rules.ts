@@ -53,6 +53,7 @@ export const rules: RuleTable = {
     source: RESTART_SOURCE,
     if: [isNotSupervisor, HAS_APIS],
     lines: ['if I am not the leader: send Check to my API servers'],
+    row: 'check[s|] [its|their] API servers',
     caption: '{{node, Node}} sends Check to its API servers.',
   },
   'app:OR2': {
@@ -63,12 +64,14 @@ export const rules: RuleTable = {
       'if I am the leader (or the first worker, if elect is off):',
       '  send Check to my API servers and to all other workers',
     ],
+    row: 'check[s|] every node',
     caption: 'As the supervisor, {{node, node}} sends Check to every node that it monitors.',
   },
   'app:OR3': {
     group: 'Worker: on Check',
     source: SUPERVISION_SOURCE,
     do: 'send CheckReply',
+    row: 'answer[s|] <a health check|health checks>',
     caption: '{{node, Node}} answers the health check from {{from, node}} with CheckReply.',
   },
   'app:OR4': {
@@ -76,6 +79,7 @@ export const rules: RuleTable = {
     source: RESTART_SOURCE,
     if: 'a node has not replied',
     lines: ['restart every node that has not replied', '(only the leader restarts other workers)'],
+    row: '[tries|try] to restart {{silent, node}}',
     caption: {
       by: 'isOne',
       true: '{{node, Node}} gets no CheckReply from {{silent, node}} in time and tries to restart it.',
@@ -98,6 +102,7 @@ export const rules: RuleTable = {
       'if I am the leader and wrong is set: send Order{serve} to all workers',
       '(the faulty candidate sends Order{stop} instead)',
     ],
+    row: { true: 'order[s|] all to keep serving', other: 'order[s|] all to stop serving' },
     caption: {
       by: 'serve',
       true: '{{node, Node}} sends an Order to keep all API servers in service.',
@@ -110,6 +115,7 @@ export const rules: RuleTable = {
     source: SUPERVISION_SOURCE,
     if: HAS_APIS,
     lines: ['forward the order to my API servers as Switch'],
+    row: { true: 'keep[s|] [its|their] API servers on', other: 'stop[s|] [its|their] API servers' },
     caption: {
       by: 'serve',
       true: '{{node, Node}} carries out the Order from {{from, node}} and keeps its API servers in service.',
@@ -125,6 +131,7 @@ export const rules: RuleTable = {
       value: serves ? 'in service' : 'stopped',
     }),
     lines: ['if the order differs from my state: start or stop serving'],
+    row: { true: 'resume[s|] serving', other: 'stop[s|] serving' },
     caption: {
       by: 'serve',
       true: '{{node, Node}} receives Switch and resumes serving users.',
@@ -136,6 +143,7 @@ export const rules: RuleTable = {
     group: 'API server: on Check',
     source: RESTART_SOURCE,
     do: 'send CheckReply',
+    row: 'answer[s|] <a health check|health checks>',
     caption: '{{node, Node}} answers the health check from {{from, node}} with CheckReply.',
   },
 };

@@ -90,6 +90,7 @@ export const rules: RuleTable = {
       'if (I am the leader or elect is off) and the invoice has no job:',
       '  token := my fencing token; send Lookup to the database',
     ],
+    row: 'look[s|] up <invoice {{invoice}}|invoices>',
     caption:
       '{{node, Node}} accepts the order and sends Lookup to check whether invoice {{invoice}} is paid.',
   },
@@ -98,6 +99,7 @@ export const rules: RuleTable = {
     source: RETRY_SOURCE,
     if: [AT_STAGE, 'the invoice is paid'],
     lines: ['if the invoice is paid: send Paid to the customer'],
+    row: 'find[s|] <invoice {{invoice}}|invoices> paid',
     caption:
       'Invoice {{invoice}} is already paid, so {{node, node}} just sends Paid to the customer.',
   },
@@ -106,6 +108,7 @@ export const rules: RuleTable = {
     source: PAUSE_SOURCE,
     else: { of: 'app:PY2', if: 'the invoice is unpaid' },
     do: 'else: process the order for workMs',
+    row: 'process[es|] <invoice {{invoice}}|invoices>',
     caption: 'Invoice {{invoice}} was not marked as paid, so {{node, node}} starts processing it.',
   },
   'app:PY4': {
@@ -113,6 +116,7 @@ export const rules: RuleTable = {
     source: PAUSE_SOURCE,
     if: AT_STAGE,
     lines: ['send Charge{token, key} to the bank', '(leadership is not checked again)'],
+    row: 'ask[s|] to charge <invoice {{invoice}}|invoices>',
     caption:
       '{{node, Node}} sends Charge for invoice {{invoice}} without checking whether it is the leader.',
   },
@@ -121,6 +125,7 @@ export const rules: RuleTable = {
     source: RETRY_SOURCE,
     if: [AT_STAGE, 'the charge succeeded'],
     lines: ['if the charge succeeded: send Mark{token} to the database'],
+    row: 'ask[s|] to mark <invoice {{invoice}}|invoices>',
     caption:
       'The bank has charged invoice {{invoice}}, so {{node, node}} sends Mark to the database.',
   },
@@ -129,6 +134,7 @@ export const rules: RuleTable = {
     source: FENCING_SOURCE,
     if: [AT_STAGE, isRejected],
     lines: ['if the request was rejected: abandon the job'],
+    row: '[is|are] rejected: stale token',
     caption:
       '{{from, Node}} rejected {{node, node}}’s request for invoice {{invoice}} because its fencing token is stale.',
   },
@@ -137,6 +143,7 @@ export const rules: RuleTable = {
     source: RETRY_SOURCE,
     if: [AT_STAGE, 'the invoice was marked'],
     lines: ['if the invoice was marked: send Paid to the customer'],
+    row: 'confirm[s|] <invoice {{invoice}}|invoices>',
     caption:
       'Invoice {{invoice}} is charged and marked as paid, so {{node, node}} sends Paid to the customer.',
   },
@@ -144,6 +151,7 @@ export const rules: RuleTable = {
     group: 'Server: on reply timeout',
     source: RETRY_SOURCE,
     lines: ['after 2 × everyMs: abandon the job', '(the outcome is unknown)'],
+    row: 'abandon[s|] <invoice {{invoice}}|invoices>',
     caption:
       '{{node, Node}} times out waiting for a reply about invoice {{invoice}}. It abandons the job without knowing the outcome.',
   },
@@ -152,6 +160,7 @@ export const rules: RuleTable = {
     source: IDEMPOTENCY_SOURCE,
     if: describeKey('the key was seen before'),
     lines: ['if the key was seen before: reply success without charging'],
+    row: 'skip[s|] <a repeated charge|repeated charges>',
     caption:
       '{{node, Node}} recognizes the idempotency key for invoice {{invoice}} and does not charge it again.',
   },
@@ -161,6 +170,7 @@ export const rules: RuleTable = {
     else: { of: 'PB2', if: describeKey('the key is new or absent') },
     if: isFenced('bank'),
     lines: ['else if fence = bank and token < maxToken: reject'],
+    row: 'reject[s|] {{peers}}: stale token',
     caption:
       '{{node, Node}} rejects the Charge from {{from, node}} because it has already seen a token higher than {{token}}.',
   },
@@ -169,6 +179,7 @@ export const rules: RuleTable = {
     source: FENCING_SOURCE,
     else: { of: 'PB1', if: passesFence('bank') },
     do: 'else: charge; maxToken := max(maxToken, token); persist; reply',
+    row: 'charge[s|] <invoice {{invoice}}|invoices>',
     caption: {
       by: 'hasToken',
       true: '{{node, Node}} charges invoice {{invoice}} at the request of {{from, node}} (token {{token}}).',
@@ -185,6 +196,7 @@ export const rules: RuleTable = {
     source: FENCING_SOURCE,
     if: isFenced('database'),
     lines: ['on Mark: if fence = database and token < maxToken: reject'],
+    row: 'reject[s|] {{peers}}: stale token',
     caption:
       '{{node, Node}} rejects the Mark from {{from, node}} because it has already seen a token higher than {{token}}.',
   },
@@ -193,6 +205,7 @@ export const rules: RuleTable = {
     source: FENCING_SOURCE,
     else: { of: 'PD2', if: passesFence('database') },
     do: 'else: mark the invoice as paid; persist; reply',
+    row: 'mark[s|] <invoice {{invoice}}|invoices> paid',
     caption: '{{node, Node}} marks invoice {{invoice}} as paid.',
   },
   PC1: {
@@ -200,6 +213,7 @@ export const rules: RuleTable = {
     source: RETRY_SOURCE,
     if: 'no invoice is open',
     lines: ['every everyMs: if no invoice is open, send a new Order to all servers'],
+    row: 'order[s|] <invoice {{invoice}}|invoices>',
     caption: {
       by: 'isSent',
       true: '{{node, Node}} sends an Order for invoice {{invoice}} to every server.',
@@ -211,6 +225,7 @@ export const rules: RuleTable = {
     source: RETRY_SOURCE,
     else: { of: 'PC1', if: 'an invoice is open' },
     do: 'else: resend the Order for the open invoice',
+    row: 'order[s|] <invoice {{invoice}}|invoices> again',
     caption: '{{node, Node}} has no confirmation for invoice {{invoice}}, so it resends the Order.',
     getValues: getOrderValues,
   },
@@ -219,6 +234,7 @@ export const rules: RuleTable = {
     source: RETRY_SOURCE,
     if: 'the message is for the open invoice',
     lines: ['on Paid for the open invoice: close the invoice'],
+    row: 'see[s|] <invoice {{invoice}}|invoices> paid',
     caption: '{{node, Node}} receives confirmation that invoice {{invoice}} is paid.',
   },
 };

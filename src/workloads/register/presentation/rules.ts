@@ -74,6 +74,7 @@ export const rules: RuleTable = {
     source: QUORUM_SOURCE,
     if: [IS_LEADER, 'I am not ready, or reads = lease'],
     lines: ['if not ready or reads = lease: send Follow to all servers'],
+    row: 'ask[s|] for followers',
     caption: '{{node, Node}} sends Follow to ask the other servers to confirm its leadership.',
   },
   'app:RL2': {
@@ -89,6 +90,7 @@ export const rules: RuleTable = {
       'if a quorum follows me and I have not written a value yet:',
       '  write back the latest value among the replies',
     ],
+    row: 'replicate[s|] the latest value',
     caption:
       '{{node, Node}} has enough followers. It replicates the latest value before it starts serving requests.',
   },
@@ -97,6 +99,7 @@ export const rules: RuleTable = {
     source: QUORUM_SOURCE,
     ifNamed: { mine: IS_LEADER, ready: IS_READY },
     do: 'if ready: store the value; persist; send Copy to all servers',
+    row: 'accept[s|] <value {{value}}|values>',
     caption: {
       by: 'hasValue',
       true: '{{node, Node}} accepts the value {{value}} and sends Copy to the other servers.',
@@ -123,6 +126,7 @@ export const rules: RuleTable = {
       isSure: describeConfirmation('I must confirm my leadership'),
     },
     do: 'if leadership must be confirmed: send Follow to all; wait for a quorum',
+    row: 'check[s|] before <a read|reads>',
     caption:
       'Before answering the read, {{node, node}} sends Follow to confirm that it is still the leader.',
   },
@@ -142,6 +146,7 @@ export const rules: RuleTable = {
       'if no confirmation is needed, or a quorum has replied:',
       '  send ReadReply{latest value stored by a quorum}',
     ],
+    row: 'return[s|] <value {{value}}|values>',
     caption: { by: 'hasValue', true: '{{node, Node}} answers the read with the value {{value}}.' },
   },
   'app:RL7': {
@@ -149,6 +154,7 @@ export const rules: RuleTable = {
     source: READS_SOURCE,
     if: 'reads = local',
     do: 'send ReadReply{local value}',
+    row: 'return[s|] <value {{value}}|values> unchecked',
     caption:
       '{{node, Node}} returns {{value}} from its local copy without contacting any other server.',
   },
@@ -160,6 +166,7 @@ export const rules: RuleTable = {
       value: `${Number(workUs) / 1000} ms`,
     }),
     lines: ['if I can serve the request and workMs > 0: enqueue it (each takes workMs)'],
+    row: { '0': 'take[s|] <a request|requests>', other: 'queue[s|] <a request|requests>' },
     caption: {
       by: 'before',
       0: '{{node, Node}} starts processing the request from {{from, node}}.',
@@ -172,6 +179,7 @@ export const rules: RuleTable = {
     source: QUORUM_SOURCE,
     if: describeToken('I know of no newer leader or conflicting lease'),
     lines: ['on Follow: if token ≥ promised and no other lease is active: accept'],
+    row: 'confirm[s|] {{peers}} as leader',
     caption:
       '{{node, Node}} accepts {{from, node}} as the leader and replies with its stored value.',
   },
@@ -183,6 +191,7 @@ export const rules: RuleTable = {
       'the sender’s token is stale',
     ),
     lines: ['else, or on Copy with token < promised: reject'],
+    row: 'reject[s|] {{peers}} as leader',
     caption:
       '{{node, Node}} rejects {{from, node}} because it has seen a newer leader or is still bound by a lease.',
   },
@@ -191,6 +200,7 @@ export const rules: RuleTable = {
     source: QUORUM_SOURCE,
     if: describeToken('the sender’s token is current'),
     lines: ['on any other Copy: keep the newer value; persist; reply'],
+    row: 'get[s|] <a copy|copies>',
     caption:
       '{{node, Node}} stores the value from {{from, node}}, unless it already has a newer one.',
   },
@@ -199,6 +209,7 @@ export const rules: RuleTable = {
     source: USER_SOURCE,
     if: ['no operation is pending', 'the random choice is a write'],
     lines: ['every everyMs, if idle, choose at random: send Write{new value}'],
+    row: 'ask[s|] to write< {{value}}|>',
     caption: { by: 'hasValue', true: '{{node, Node}} sends a Write with the value {{value}}.' },
   },
   RU2: {
@@ -206,6 +217,7 @@ export const rules: RuleTable = {
     source: USER_SOURCE,
     else: { of: 'RU1', if: 'the random choice is a read' },
     do: 'or: send Read',
+    row: 'ask[s|] to read',
     caption: '{{node, Node}} sends a Read request.',
   },
   RU3: {
@@ -213,6 +225,7 @@ export const rules: RuleTable = {
     source: USER_SOURCE,
     if: isForPending,
     lines: ['on a reply to the pending operation: complete the operation'],
+    row: { true: 'read[s|] <value {{value}}|values>', other: 'complete[s|] <a write|writes>' },
     caption: {
       by: 'hasValue',
       true: '{{node, Node}} reads the value {{value}} from {{from, node}}.',
@@ -228,6 +241,7 @@ export const rules: RuleTable = {
       `fewer than ${MAX_REDIRECTS} redirects so far`,
     ],
     lines: ['on Redirect: retry at the indicated leader, up to three times'],
+    row: '[is|are] redirected',
     caption: '{{from, Node}} redirects {{node, node}} to the server it believes is the leader.',
   },
   RU5: {
@@ -235,6 +249,7 @@ export const rules: RuleTable = {
     source: USER_SOURCE,
     if: 'an operation is pending',
     lines: ['after 2 × everyMs: time out (the outcome is unknown)'],
+    row: 'get[s|] no reply',
     caption:
       '{{node, Node}}’s request times out. The user cannot tell whether the operation took effect.',
   },

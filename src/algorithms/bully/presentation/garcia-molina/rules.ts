@@ -131,6 +131,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source: 'Scenario setup',
     if: HAS_INITIAL_LEADER_TEXT,
     lines: ['if the scenario sets an initial leader: c := leader; s := NORMAL'],
+    row: { true: 'start[s|] as coordinator', other: 'start[s|] as <a follower|followers>' },
     caption: {
       by: 'leads',
       true: '{{node, Node}} is already the coordinator when the run starts.',
@@ -145,6 +146,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'if any node has a higher ID than i:',
       '  call AreYouThere on each one, in ascending order',
     ],
+    row: 'look[s|] for a higher node',
     caption: {
       by: 'cause',
       ...buildCaptionsByCause(
@@ -158,6 +160,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     if: [IS_EXPECTED, expectStage('higher')],
     lines: ['on reply: return (that node takes over)'],
+    row: 'leave[s|] the election to {{peers}}',
     caption:
       '{{from, Node}} replies and has a higher ID, so {{node, node}} leaves the election to {{from, node}}.',
   },
@@ -165,6 +168,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     if: expectStage('higher'),
     lines: ['on timeout T: assume the node is down; call the next node'],
+    row: 'get[s|] no reply from {{down, node}}',
     caption:
       '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. It sends AreYouThere to {{to, node}} next.',
   },
@@ -177,6 +181,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  s := ELECTION; h := i; Up := {}',
       '  call Halt on each lower node, in descending order',
     ],
+    row: { silence: 'find[s|] no higher node alive', other: 'start[s|] halting lower nodes' },
     caption: {
       by: 'cause',
       ...buildCaptionsByCause(
@@ -192,6 +197,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...HALTING,
     if: IS_EXPECTED,
     lines: ['on reply from j: add j to Up; call the next node'],
+    row: 'halt[s|] {{to, node}} next',
     caption:
       '{{from, Node}} confirms that it has halted, so {{node, node}} sends Halt to {{to, node}} next.',
   },
@@ -199,6 +205,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...HALTING,
     if: expectStage('halting'),
     lines: ['on timeout T: assume the node is down; call the next node'],
+    row: 'get[s|] no reply from {{down, node}}',
     caption:
       '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. It sends Halt to {{to, node}} next.',
   },
@@ -210,6 +217,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  c := i; s := REORGANIZATION',
       '  call NewCoordinator on each node in Up',
     ],
+    row: 'win[s|] the election',
     caption: {
       by: 'replied',
       true: '{{from, Node}} is the last node to halt, so {{node, node}} wins. It sends NewCoordinator to each halted node, starting with {{to, node}}.',
@@ -222,6 +230,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...APPOINTING,
     if: IS_EXPECTED,
     lines: ['on reply: call the next node'],
+    row: 'tell[s|] {{to, node}} next',
     caption:
       '{{from, Node}} acknowledges the announcement, so {{node, node}} sends NewCoordinator to {{to, node}} next.',
   },
@@ -238,6 +247,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  d := the task',
       '  call Ready(d) on each node in Up',
     ],
+    row: 'start[s|] handing out the task',
     caption:
       '{{from, Node}} is the last node to acknowledge NewCoordinator. Now {{node, node}} sends the task in a Ready message, starting with {{to, node}}.',
   },
@@ -245,6 +255,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...TASK,
     if: IS_EXPECTED,
     lines: ['on reply: call the next node'],
+    row: 'give[s|] {{to, node}} the task',
     caption:
       '{{from, Node}} acknowledges the task, so {{node, node}} sends Ready to {{to, node}} next.',
   },
@@ -252,6 +263,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...TASK,
     if: lastCallOr('no node is in Up'),
     lines: ['when all nodes in Up are ready: s := NORMAL'],
+    row: { allReady: 'start[s|] work as coordinator', other: 'become[s|] coordinator alone' },
     caption: {
       by: 'cause',
       ...buildCaptionsByCause(
@@ -271,11 +283,13 @@ export const rules: TypedRuleTable<State, Params> = {
   AN1: {
     ...CALLED,
     lines: ['on AreYouThere from j: reply'],
+    row: 'answer[s|] <{{peers}}|AreYouThere>',
     caption: '{{node, Node}} replies to AreYouThere from {{from, node}} to show that it is alive.',
   },
   AN2: {
     ...CALLED,
     lines: ['on AreYouNormal from j: reply yes if s = NORMAL, else no'],
+    row: { NORMAL: 'report[s|] NORMAL', other: '[is|are] not in the NORMAL state' },
     caption: {
       by: 's',
       NORMAL:
@@ -287,6 +301,11 @@ export const rules: TypedRuleTable<State, Params> = {
   HL1: {
     ...CALLED,
     lines: ['on Halt from j: s := ELECTION; h := j', '  abandon any election in progress; reply'],
+    row: {
+      leader: 'step[s|] down for {{from, node}}',
+      candidate: 'give[s|] way to {{peers}}',
+      other: 'halt[s|] for {{peers}}',
+    },
     caption: {
       by: 'role',
       leader: '{{node, Node}} receives Halt from {{from, node}} and steps down as coordinator.',
@@ -305,12 +324,14 @@ export const rules: TypedRuleTable<State, Params> = {
       'on NewCoordinator from j, if h = j and s = ELECTION:',
       '  c := j; s := REORGANIZATION; reply',
     ],
+    row: 'follow[s|] {{from, node}}',
     caption: '{{node, Node}} accepts {{from, node}}, the node that halted it, as its coordinator.',
   },
   NC5: {
     ...CALLED,
     else: { of: 'NC4', if: withVariable('h', 'h is not j, or s is not ELECTION') },
     lines: ['on any other NewCoordinator: reply without changing state'],
+    row: 'reject[s|] {{peers}} as coordinator',
     caption: {
       by: 'wasHalted',
       true: '{{node, Node}} does not accept {{from, node}} as its coordinator, because it is not waiting for NewCoordinator from {{from, node}}.',
@@ -323,12 +344,14 @@ export const rules: TypedRuleTable<State, Params> = {
     ...CALLED,
     if: withVariable('c', 'c = j and s = REORGANIZATION'),
     lines: ['on Ready(x) from j, if c = j and s = REORGANIZATION:', '  d := x; s := NORMAL; reply'],
+    row: 'get[s|] the task from {{peers}}',
     caption: '{{node, Node}} receives its task from {{from, node}} and enters the NORMAL state.',
   },
   RD4: {
     ...CALLED,
     else: { of: 'RD3', if: withVariable('c', 'c is not j, or s is not REORGANIZATION') },
     lines: ['on any other Ready(x): reply without changing state'],
+    row: 'ignore[s|] <a task|tasks>',
     caption: '{{node, Node}} ignores an unexpected task from {{from, node}}.',
   },
   LA1: {
@@ -336,12 +359,14 @@ export const rules: TypedRuleTable<State, Params> = {
     source: 'Conclave’s choice (not specified in the paper)',
     if: withCall('i is not waiting for this reply'),
     lines: ['on a late reply: ignore it'],
+    row: 'ignore[s|] <a late reply|late replies>',
     caption: '{{node, Node}} ignores a late reply from {{from, node}}.',
   },
   DL2: {
     group: 'When any timeout is reached',
     source: `${PAPER}: the timeout T is an upper bound, so a reply may take exactly T`,
     lines: ['handle the messages that arrive at this instant, then time out'],
+    row: 'reach[es|] [its|their] deadline',
     caption:
       '{{node, Node}} reaches its deadline. A message that arrives at this instant still counts.',
   },
@@ -354,6 +379,7 @@ export const rules: TypedRuleTable<State, Params> = {
       expectStage('idle'),
     ],
     lines: ['every period, if s = NORMAL and c = i:', '  call AreYouNormal on every other node'],
+    row: 'start[s|] checking the nodes',
     caption:
       '{{node, Node}} begins its periodic check. It sends AreYouNormal to each node, starting with {{to, node}}.',
   },
@@ -361,6 +387,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...CHECK,
     if: [IS_EXPECTED, createEqualsCondition('normal', true)],
     lines: ['if the reply is yes: call the next node'],
+    row: { true: 'finish[es|] the check', other: 'check[s|] {{to, node}} next' },
     caption: {
       by: 'isDone',
       true: '{{from, Node}} reports NORMAL, and {{node, node}} has now checked every node. No election is needed.',
@@ -378,6 +405,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...CHECK,
     if: expectStage('checking'),
     lines: ['on timeout T: assume the node is down; call the next node'],
+    row: 'get[s|] no reply from {{down, node}}',
     caption: {
       by: 'isDone',
       true: '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. It has now checked every node, and no election is needed.',
@@ -393,6 +421,7 @@ export const rules: TypedRuleTable<State, Params> = {
       'if c is silent for one period and s = NORMAL or REORGANIZATION:',
       '  call AreYouThere on c',
     ],
+    row: 'check[s|] on {{c, node}}',
     caption:
       '{{node, Node}} has not heard from its coordinator recently, so it sends AreYouThere to {{c, node}}.',
   },
@@ -400,6 +429,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...TIMEOUT,
     else: { of: 'AS2', if: expectStage('asking') },
     lines: ['on reply: do nothing'],
+    row: 'keep[s|] following {{peers}}',
     caption: '{{from, Node}} confirms that it is alive, so {{node, node}} keeps it as coordinator.',
   },
   TO3: {

@@ -25,6 +25,7 @@ export const clientRules: RuleTable = {
     group: 'On client start',
     source: SESSION_SOURCE,
     do: 'session := none',
+    row: 'start[s|] without a session',
     caption: '{{node, Node}} starts without a session.',
   },
   CS1: {
@@ -32,6 +33,7 @@ export const clientRules: RuleTable = {
     source: SESSION_SOURCE,
     if: 'seeking = false',
     lines: ['send WHO_IS_MASTER to the next replica; start the retry timer'],
+    row: 'ask[s|] {{to, node}} who is master',
     caption: '{{node, Node}} sends WHO_IS_MASTER to {{to, node}} to locate the master.',
     getValues: ({ step }) => ({
       to: step.effects.find((effect) => effect.do === 'send')?.to ?? '',
@@ -49,6 +51,7 @@ export const clientRules: RuleTable = {
       'if there is no session: send OPEN',
       'else: send KEEPALIVE',
     ],
+    row: 'find[s|] the master, {{master, node}}',
     caption: '{{node, Node}} is told that {{master, node}} is the master and asks it to {{call}}.',
     getValues: ({ after }: ClientStep) => ({
       call: after.session === null ? 'open a session' : 'extend the session',
@@ -58,6 +61,7 @@ export const clientRules: RuleTable = {
     ...onMaster,
     if: [IS_RELEVANT_REPLY, 'seeking = true', 'master = none'],
     lines: ['if the reply names no master: try the next replica'],
+    row: 'find[s|] no master yet',
     caption: '{{from, Node}} knows of no master, so {{node, node}} will ask {{to, node}} next.',
     getValues: ({ step: { world }, after }: ClientStep) => ({
       to: world.candidates[after.asked % world.candidates.length] ?? '',
@@ -70,6 +74,7 @@ export const clientRules: RuleTable = {
       'if a redirect names no master or follows another redirect:',
       '  back off, then look for the master again',
     ],
+    row: 'wait[s|] to look for the master',
     caption:
       '{{from, Node}} is not the master, so {{node, node}} waits {{waitMs, duration}} before looking for the master again.',
     getValues: ({ before, params }: ClientStep) => ({
@@ -81,6 +86,7 @@ export const clientRules: RuleTable = {
     source: SESSION_SOURCE,
     if: ['session = none', IS_AWAITED, 'now < lease end'],
     lines: ['lease := tSend + leaseLen x (1 - margin)', 'send ACQUIRE; send KEEPALIVE'],
+    row: 'ask[s|] for the lock',
     caption: '{{node, Node}} has opened a session and sends ACQUIRE to request the lock.',
   },
   CS5: {
@@ -91,6 +97,7 @@ export const clientRules: RuleTable = {
       'lease := tSend + (held + leaseLen) x (1 - margin)',
       'send the next KEEPALIVE immediately, acknowledging the events',
     ],
+    row: 'get[s|] a longer session',
     caption: '{{node, Node}}’s session has been extended. It immediately sends the next KeepAlive.',
   },
   CS6: {
@@ -101,6 +108,7 @@ export const clientRules: RuleTable = {
       'if now >= lease: enter jeopardy',
       '  clear the cache; block calls; grace := lease + graceMs',
     ],
+    row: 'stop[s|] work: session in jeopardy',
     caption:
       '{{node, Node}}’s local lease has expired, so its session is in jeopardy. It stops working and waits up to {{graceMs, duration}} for a master.',
   },
@@ -109,6 +117,7 @@ export const clientRules: RuleTable = {
     source: SESSION_SOURCE,
     if: ['now < lease end', 'status = jeopardy'],
     lines: ['if in jeopardy and the new lease is valid: status := safe'],
+    row: '[is|are] out of jeopardy',
     caption:
       'A master has extended {{node, node}}’s session, so the session is no longer in jeopardy.',
   },
@@ -117,6 +126,7 @@ export const clientRules: RuleTable = {
     source: SESSION_SOURCE,
     if: ['status = jeopardy', 'now >= grace'],
     lines: ['if now >= grace: status := expired; drop the session and lock'],
+    row: 'give[s|] up [its|their] session',
     caption:
       'No master responded within the {{graceMs, duration}} grace period, so {{node, node}} treats its session as expired.',
   },
@@ -125,6 +135,7 @@ export const clientRules: RuleTable = {
     source: SESSION_SOURCE,
     if: 'reported session = session',
     lines: ['if it names the current session: status := expired'],
+    row: 'learn[s|] [its|their] session expired',
     caption: '{{from, Node}} notifies {{node, node}} that its session has expired.',
   },
   CS10: {
@@ -132,6 +143,7 @@ export const clientRules: RuleTable = {
     source: FAILOVER_SOURCE,
     if: [HAS_SESSION, 'epoch > my epoch'],
     lines: ['if the epoch is newer: adopt it; resend KEEPALIVE'],
+    row: 'learn[s|] of <epoch {{epoch}}|new epochs>',
     caption: '{{node, Node}} learns that epoch {{epoch}} has started and resends its KeepAlive.',
   },
   CL1: {
@@ -145,6 +157,7 @@ export const clientRules: RuleTable = {
     source: LOCK_SOURCE,
     if: 'the lock is granted and not already held',
     lines: ['if granted: become primary; sequencer := generation'],
+    row: 'get[s|] the lock and lead[s|]',
     caption: '{{node, Node}} has acquired the lock, so it is the primary.',
   },
   CL3: {
@@ -161,6 +174,7 @@ export const clientRules: RuleTable = {
       'if CONTENTS_SET reports a rejection: the lock is lost',
       'on a release request, if safe: send RELEASE',
     ],
+    row: { false: 'lose[s|] the lock', other: 'release[s|] the lock' },
     caption: {
       by: 'done',
       false: '{{node, Node}} has lost the lock and is no longer the primary.',

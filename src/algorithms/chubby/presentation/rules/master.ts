@@ -52,6 +52,7 @@ export const masterRules: RuleTable = {
       '1. epoch := epoch + 1; replicate it to a majority',
       '2. until then, answer only master location requests',
     ],
+    row: 'start[s|] <epoch {{epoch}}|new epochs>',
     caption:
       '{{node, Node}} starts epoch {{epoch}} and replicates the new epoch number before serving clients.',
     getValues: readEpoch,
@@ -64,6 +65,7 @@ export const masterRules: RuleTable = {
       '4. accept only KeepAlives',
       '5. send a failover event to every session',
     ],
+    row: 'announce[s|] <epoch {{epoch}}|new epochs>',
     caption:
       'Epoch {{epoch}} is committed. {{node, Node}} notifies every client that it is the new master.',
     getValues: readEpoch,
@@ -75,6 +77,7 @@ export const masterRules: RuleTable = {
       describeCount('every session has acknowledged the failover', 'count'),
     ],
     lines: ['6. wait until every session has acknowledged it or expired', '7. serve all requests'],
+    row: 'serve[s|] all requests',
     caption:
       'No session is left to acknowledge epoch {{epoch}}, so {{node, node}} now serves all requests.',
     getValues: readEpoch,
@@ -83,6 +86,7 @@ export const masterRules: RuleTable = {
     group: 'On WHO_IS_MASTER',
     source: CELL_SOURCE,
     do: 'reply with the known master',
+    row: 'name[s|] {{master, node}} as master',
     caption:
       '{{node, Node}} receives WHO_IS_MASTER and replies that the master is {{master, node}}.',
     getValues: readMaster,
@@ -92,6 +96,7 @@ export const masterRules: RuleTable = {
     source: CELL_SOURCE,
     if: NOT_MASTER,
     lines: ['if not master: reply with the known master'],
+    row: '[is|are] not the master',
     caption:
       '{{node, Node}} is not the master, so it redirects {{from, node}} to the master if it knows of one.',
   },
@@ -100,6 +105,7 @@ export const masterRules: RuleTable = {
     source: FAILOVER_SOURCE,
     if: [IS_MASTER, 'stage = elected or epoch'],
     lines: ['if the new epoch is not committed yet: hold the call'],
+    row: 'hold[s|] <a KeepAlive|KeepAlives>',
     caption:
       '{{node, Node}} holds the KeepAlive from {{from, node}} until its new epoch is committed.',
   },
@@ -108,6 +114,7 @@ export const masterRules: RuleTable = {
     source: SESSION_SOURCE,
     ifNamed: { ...ADMISSION_CONDITIONS, session: 'the session is unknown' },
     do: 'if the session is unknown: reply SESSION_EXPIRED',
+    row: 'report[s|] <an expired session|expired sessions>',
     caption: '{{node, Node}} notifies {{from, node}} that its session has expired.',
   },
   SE5: {
@@ -121,6 +128,7 @@ export const masterRules: RuleTable = {
       }),
     },
     do: 'if the epoch is not current: reply WRONG_EPOCH{epoch}',
+    row: 'reject[s|] an old epoch',
     caption: {
       by: 'isCall',
       true: '{{from, Node}} is still using epoch {{callerEpoch}}, so {{node, node}} replies with WRONG_EPOCH({{epoch}}).',
@@ -134,6 +142,7 @@ export const masterRules: RuleTable = {
     source: SESSION_SOURCE,
     ifNamed: ADMISSION_CONDITIONS,
     do: 'hold the call until the lease is about to expire or an event occurs',
+    row: 'hold[s|] <a KeepAlive|KeepAlives>',
     caption:
       '{{from, Node}} has sent a KeepAlive. {{node, Node}} holds it until the session lease is about to expire or there is an event to deliver.',
   },
@@ -145,6 +154,7 @@ export const masterRules: RuleTable = {
       isHeld: 'a KeepAlive is held',
     },
     lines: ['lease := now + sessionLeaseMs', 'reply KEEPALIVE_REPLY{lease, held, events}'],
+    row: 'renew[s|] <a session|sessions>',
     caption:
       '{{node, Node}} answers a KeepAlive and renews the client’s session lease for {{sessionLeaseMs, duration}}.',
   },
@@ -153,6 +163,7 @@ export const masterRules: RuleTable = {
     source: SESSION_SOURCE,
     if: [IS_MASTER, 'stage = open'],
     lines: ['create a session; replicate it to a majority'],
+    row: 'open[s|] <a session|sessions> for {{peers}}',
     caption: '{{node, Node}} opens a session for {{from, node}}.',
   },
   SE9: {
@@ -160,6 +171,7 @@ export const masterRules: RuleTable = {
     source: SESSION_SOURCE,
     if: 'now >= lease end',
     lines: ['end the session; replicate the change to a majority'],
+    row: 'end[s|] <an expired session|expired sessions>',
     caption: 'A client’s session lease has expired, so {{node, node}} ends the session.',
   },
   LK1: {
@@ -174,6 +186,7 @@ export const masterRules: RuleTable = {
       '  if free: generation := generation + 1',
       '  holder := session; replicate it to a majority',
     ],
+    row: 'grant[s|] the lock to {{peers}}',
     caption:
       '{{node, Node}} grants the lock to {{from, node}} and will reply once the grant is committed.',
   },
@@ -186,6 +199,10 @@ export const masterRules: RuleTable = {
       valid: describeSequencer('the sequencer is not valid'),
     },
     do: 'else: reject the call (lock unavailable or sequencer invalid)',
+    row: {
+      false: 'reject[s|] <a stale write|stale writes>',
+      other: '[denies|deny] {{peers}} the lock',
+    },
     caption: {
       by: 'valid',
       false:
@@ -199,6 +216,7 @@ export const masterRules: RuleTable = {
     source: LOCK_SOURCE,
     ifNamed: { ...ADMISSION_CONDITIONS, valid: describeSequencer('the sequencer is valid') },
     do: 'if this session holds this generation: write the file',
+    row: 'accept[s|] <a write|writes> from {{peers}}',
     caption: '{{node, Node}} accepts the write from {{from, node}} because its sequencer is valid.',
   },
   LK5: {
@@ -206,6 +224,7 @@ export const masterRules: RuleTable = {
     source: LOCK_SOURCE,
     ifNamed: { ...ADMISSION_CONDITIONS, valid: describeSequencer('the sequencer is valid') },
     do: 'if this session holds this generation: free the lock; notify other sessions',
+    row: 'free[s|] the lock',
     caption: '{{from, Node}} has released the lock, so the lock is available immediately.',
   },
   LK6: {
@@ -213,6 +232,7 @@ export const masterRules: RuleTable = {
     source: LOCK_SOURCE,
     if: 'holder = session',
     lines: ['if the session held the lock: do not grant it for lockDelayMs'],
+    row: 'start[s|] a lock-delay',
     caption:
       'The holder’s session expired before it released the lock. A lock-delay keeps the lock unavailable for {{delayMs, duration}}.',
   },
@@ -221,6 +241,7 @@ export const masterRules: RuleTable = {
     source: LOCK_SOURCE,
     if: 'now >= freeAt',
     lines: ['notify all sessions that the lock is free'],
+    row: 'end[s|] the lock-delay',
     caption:
       'The lock-delay has ended, so {{node, node}} notifies the clients that the lock is available.',
   },

@@ -37,6 +37,7 @@ export const replicaRules: RuleTable = {
     group: 'On replica start',
     source: CELL_SOURCE,
     do: 'no promise yet: start a random backoff',
+    row: 'start[s|] and wait[s|]',
     caption: '{{node, Node}} starts and waits for a random backoff before requesting votes.',
   },
   ST2: {
@@ -46,6 +47,7 @@ export const replicaRules: RuleTable = {
       'promises are lost: do not vote for leaseMs',
       'until then, a stored vote for another replica is a promise against lower ballots',
     ],
+    row: 'may not vote yet',
     caption:
       '{{node, Node}} restarts. It may have made a promise before the crash, so it will not vote for the next {{leaseMs, duration}}.',
   },
@@ -57,12 +59,14 @@ export const replicaRules: RuleTable = {
       'when the wait ends: resume voting',
       '  if no promise is active: start a random backoff',
     ],
+    row: 'may vote again',
     caption: '{{node, Node}} has waited long enough after its restart and may vote again.',
   },
   ST4: {
     group: 'On replica start',
     source: CELL_SOURCE,
     do: 'if the scenario names a master: start with a promise to it',
+    row: 'start[s|] with {{master, node}} as master',
     caption: '{{node, Node}} starts with {{master, node}} as the master.',
     getValues: readMaster,
   },
@@ -75,6 +79,7 @@ export const replicaRules: RuleTable = {
       '  ballot := next ballot; vote for self; persist',
       '  tSend := now; send VOTE_REQ to all',
     ],
+    row: 'ask[s|] for votes',
     caption:
       '{{node, Node}} knows of no master, so it requests votes for ballot {{ballot}}. It needs {{needed}} of {{count}} votes.',
     getValues: readVotes,
@@ -87,6 +92,7 @@ export const replicaRules: RuleTable = {
       'if waiting, still promised to another replica, or b is stale:',
       '  reply VOTE{refused, promisedBallot}',
     ],
+    row: 'refuse[s|] {{peers}}',
     caption:
       '{{node, Node}} rejects the VOTE_REQ from {{from, node}} because it cannot vote yet or has made a conflicting promise.',
   },
@@ -99,6 +105,7 @@ export const replicaRules: RuleTable = {
       '  promiseUntil := now + leaseMs',
       '  reply VOTE{granted, database}',
     ],
+    row: 'vote[s|] for {{peers}}',
     caption:
       '{{node, Node}} votes for {{from, node}} and promises not to elect a different master for {{leaseMs, duration}}.',
   },
@@ -106,6 +113,7 @@ export const replicaRules: RuleTable = {
     ...onVote,
     if: ['role = candidate', MY_BALLOT, 'granted = true'],
     lines: ['if granted: count the vote; keep the newest database'],
+    row: 'count[s|] <a vote|votes>',
     caption: '{{node, Node}} needs {{needed}} votes and has {{votes}} so far.',
     getValues: readVotes,
   },
@@ -113,6 +121,7 @@ export const replicaRules: RuleTable = {
     ...onVote,
     else: { of: 'VO1', if: 'granted = false' },
     do: 'if refused: record the refusal and any higher ballot',
+    row: '[is|are] refused',
     caption: '{{from, Node}} refuses to vote for {{node, node}}.',
   },
   VO3: {
@@ -123,6 +132,7 @@ export const replicaRules: RuleTable = {
       '  leaseEnd := tSend + leaseMs x (1 - margin)',
       '  become master; send RENEW to all',
     ],
+    row: '[is|are] elected master',
     caption: '{{node, Node}} becomes the master because a majority has voted for it.',
   },
   PR1: {
@@ -134,6 +144,7 @@ export const replicaRules: RuleTable = {
       '  master := none; start a random backoff',
       '  after 3 split votes without a master: add leaseMs to the backoff',
     ],
+    row: '[is|are] free to vote',
     caption:
       '{{node, Node}}’s promise expires without a renewal from a master. It waits for a random backoff before requesting votes.',
   },
@@ -142,6 +153,7 @@ export const replicaRules: RuleTable = {
     source: LEASE_SOURCE,
     if: IS_MASTER,
     lines: ['if master: tSend := now; send RENEW to all'],
+    row: 'ask[s|] to renew [its|their] lease',
     caption: '{{node, Node}} sends RENEW to the other replicas to extend its master lease.',
   },
   RN2: {
@@ -153,6 +165,7 @@ export const replicaRules: RuleTable = {
       '  promiseUntil := now + leaseMs',
       '  reply RENEW_ACK',
     ],
+    row: 'promise[s|] {{peers}}',
     caption:
       '{{node, Node}} renews {{from, node}}’s master lease and will not elect a different master for {{leaseMs, duration}}.',
   },
@@ -162,6 +175,7 @@ export const replicaRules: RuleTable = {
     else: KEEPS_LEADING,
     if: ['a majority acknowledged a round', 'new lease end > leaseEnd'],
     lines: ['if a majority acknowledged a round: leaseEnd := its tSend + leaseMs x (1 - margin)'],
+    row: 'extend[s|] [its|their] lease',
     caption: 'A majority has renewed {{node, node}}’s lease, so it remains the master.',
   },
   RN4: {
@@ -172,6 +186,7 @@ export const replicaRules: RuleTable = {
       'if no majority has promisedBallot <= my ballot:',
       '  writes cannot commit, so start a new election',
     ],
+    row: 'cannot commit, and run[s|] again',
     caption:
       '{{node, Node}} cannot commit writes because too many replicas have promised a higher ballot. It starts a new election.',
   },
@@ -180,6 +195,7 @@ export const replicaRules: RuleTable = {
     source: LEASE_SOURCE,
     if: [IS_MASTER, 'now >= leaseEnd'],
     lines: ['if master and now >= leaseEnd: stop serving; step down'],
+    row: 'step[s|] down: lease expired',
     caption:
       '{{node, Node}}’s master lease has expired by its own clock, so it steps down immediately.',
   },
@@ -193,6 +209,7 @@ export const replicaRules: RuleTable = {
     source: CELL_SOURCE,
     if: listValues('b = promisedBallot and the version is newer'),
     lines: ['if b = promisedBallot and version is newer: persist; reply WRITE_ACK'],
+    row: 'store[s|] <a write|writes>',
     caption: '{{node, Node}} stores the session and lock state from {{from, node}}’s WRITE.',
   },
   WR3: {
@@ -207,6 +224,7 @@ export const replicaRules: RuleTable = {
     source: CELL_SOURCE,
     if: [IS_MASTER, MY_BALLOT, 'majority version > committed'],
     lines: ['if a majority has stored a newer version: commit it; send pending replies'],
+    row: 'commit[s|] <a write|writes>',
     caption: 'A majority has stored {{node, node}}’s write, so the write is committed.',
   },
 };

@@ -33,10 +33,12 @@ const changes = {
   ST1: {},
   ST4: {},
   EL1: {
+    row: 'ask[s|] for votes',
     caption:
       '{{node, Node}} votes for itself and asks the others for their votes. It needs a majority: {{needed}} of {{count}}.',
   },
   VR1: {
+    row: 'refuse[s|] {{peers}}',
     caption: {
       by: 'reason',
       promised:
@@ -58,11 +60,13 @@ const changes = {
       '  promisedTo := c; promiseUntil := now + leaseMs',
       '  reply VOTE{granted}',
     ],
+    row: 'vote[s|] for {{peers}}',
     caption:
       '{{node, Node}} votes for {{from, node}}, and promises to vote for no other candidate for {{leaseMs, duration}}.',
   },
   VO1: {
     lines: ['if granted: count the vote; keep the newest epoch'],
+    row: 'count[s|] <a vote|votes>',
     caption: {
       by: 'hasUncounted',
       false: VOTE_COUNT,
@@ -72,13 +76,16 @@ const changes = {
   },
   VO2: {},
   VO3: {
+    row: '[is|are] elected master',
     caption:
       '{{node, Node}} has a majority, {{votes}} of {{total}} votes, so it becomes the master and announces this.',
   },
   RN1: {
+    row: 'ask[s|] to renew [its|their] lease',
     caption: '{{node, Node}}’s lease is running down, so it asks for votes again with RENEW.',
   },
   RN2: {
+    row: 'promise[s|] {{peers}}',
     caption: {
       by: 'isNews',
       true: '{{node, Node}} learns that {{from, node}} is the master, and promises to elect no other for {{leaseMs, duration}}.',
@@ -88,6 +95,7 @@ const changes = {
     getValues: ({ before, step }) => ({ isNews: before.master !== step.from }),
   },
   RN3: {
+    row: 'extend[s|] [its|their] lease',
     caption: {
       by: 'isAnnouncement',
       true: 'A majority has confirmed {{node, node}}’s announcement, which extends its lease.',
@@ -103,6 +111,7 @@ const changes = {
   RN4: {},
   WR3: {},
   PR1: {
+    row: '[is|are] free to vote',
     caption: {
       by: 'hasBackoff',
       false: '{{node, Node}}’s promise has expired without a renewal.',
@@ -116,25 +125,31 @@ const changes = {
   },
   LE1: {
     lines: ['if master and now >= leaseEnd: step down'],
+    row: 'step[s|] down: lease expired',
     caption: '{{node, Node}} steps down, because its lease has run out without a renewal.',
   },
   ST2: {},
   ST3: {},
   TK1: {
     lines: ['epoch := epoch + 1; store it on a majority'],
+    row: 'start[s|] <epoch {{epoch}}|new epochs>',
     caption:
       '{{node, Node}} numbers its time as the master: it sends epoch {{epoch}} to the replicas.',
   },
   TK2: { lines: ['wait until a majority has stored the epoch'] },
   TK3: {
     lines: ['the takeover is then complete'],
+    row: 'commit[s|] <epoch {{epoch}}|new epochs>',
     caption: 'A majority has stored {{node, node}}’s epoch number, {{epoch}}.',
   },
   WR1: {
     group: 'To store the epoch',
     do: 'version := version + 1; persist; send WRITE{epoch} to all',
   },
-  WR2: { caption: '{{node, Node}} stores {{from, node}}’s epoch number.' },
+  WR2: {
+    row: 'store[s|] the epoch',
+    caption: '{{node, Node}} stores {{from, node}}’s epoch number.',
+  },
   WR4: { lines: ['if a majority has stored a newer version: commit it'] },
 } satisfies { readonly [id: string]: Partial<Rule> };
 

@@ -84,6 +84,7 @@ export const rules = {
     source: BASIC,
     lines: ['on start, if i is a proposer: start a round after proposeAt'],
     if: 'i is a proposer',
+    row: { true: 'ask[s|] if the lease is free', other: 'start[s|] and wait[s|]' },
     caption: {
       by: 'startsRound',
       true: '{{node, Node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
@@ -98,6 +99,10 @@ export const rules = {
     group: START,
     source: BASIC,
     do: 'on restart: restarts := restarts + 1; persist; start the retry timer',
+    row: {
+      null: '[has|have] forgotten [its|their] promises',
+      other: 'stay[s|] silent for a while',
+    },
     caption: {
       by: 'silentMs',
       null: '{{node, Node}} restarts and has forgotten its promises, but it will reply to proposers immediately.',
@@ -116,6 +121,7 @@ export const rules = {
     source: 'scenario',
     lines: ['if the scenario names a holder: start as if all had just accepted it'],
     if: 'the scenario names a holder',
+    row: { true: 'start[s|] with the lease', other: 'start[s|] as <a follower|followers>' },
     caption: {
       by: 'isHolder',
       true: 'The run starts with {{node, node}} already holding the lease.',
@@ -132,6 +138,7 @@ export const rules = {
     source: LIVENESS,
     lines: ['when the retry timer fires: start a round'],
     if: 'i is a proposer',
+    row: { true: 'ask[s|] to extend [its|their] lease', other: 'ask[s|] if the lease is free' },
     caption: {
       by: 'isHolder',
       false: '{{node, Node}} tries to acquire the lease and sends Prepare to all acceptors.',
@@ -144,6 +151,7 @@ export const rules = {
     source: KEYSPACE,
     lines: ['when the extend timer fires, if i holds the lease: start a round'],
     if: 'i holds the lease',
+    row: 'ask[s|] to extend [its|their] lease',
     caption: '{{node, Node}} tries to extend its lease and sends Prepare to all acceptors.',
   },
   LPR1: {
@@ -165,6 +173,7 @@ export const rules = {
       'the retry timeout has not expired',
       'the reply is empty or names i',
     ],
+    row: 'count[s|] <a promise|promises>',
     caption: {
       by: 'isEmpty',
       true: '{{from, Node}} reports to {{whom, node}} that the lease is free. The proposer needs {{needed}} replies and has {{open}} so far.',
@@ -184,6 +193,7 @@ export const rules = {
       '    then send Propose(b, i, T) to all',
     ],
     if: 'open >= majority',
+    row: { true: 'propose[s|] an extension', other: 'propose[s|] [itself|themselves]' },
     caption: {
       by: 'isHolder',
       false:
@@ -200,6 +210,7 @@ export const rules = {
     source: BASIC,
     lines: ['if the reply names another owner: count it as a rejection'],
     if: 'the reply names another owner',
+    row: 'hear[s|] that {{owner, node}} has the lease',
     caption:
       '{{from, Node}} reports to {{whom, node}} that it has granted the lease to {{owner, node}}.',
   },
@@ -208,6 +219,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['if a majority is no longer possible: wait for the retry timer'],
     if: 'acceptors that have not rejected < majority',
+    row: 'cannot win and give[s|] up',
     caption: {
       by: 'type',
       PrepareReply:
@@ -220,6 +232,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['if the reply is from another round, a duplicate or late: ignore it'],
     if: defineCondition('the reply is from another round, a duplicate or late', formatRound),
+    row: 'ignore[s|] <a late reply|late replies>',
     caption: '{{node, Node}} ignores a late PrepareReply from {{asker, node}}.',
   },
   LPP1: {
@@ -230,6 +243,7 @@ export const rules = {
       'the reply is current, not a duplicate, and at least T/14 is left',
       formatAcceptance,
     ),
+    row: 'count[s|] <an acceptance|acceptances>',
     caption:
       '{{from, Node}} has accepted {{whom, node}} as the leaseholder. The proposer needs {{needed}} acceptances and has {{accepts}} so far.',
     getValues: ({ after }) => ({ accepts: after.accepts.length }),
@@ -242,6 +256,7 @@ export const rules = {
       '    until its timer expires; send Learn; extend after 1/7 of the time left',
     ],
     if: 'accepted >= majority',
+    row: { true: 'extend[s|] [its|their] lease', other: 'win[s|] the lease' },
     caption: {
       by: 'wasHolder',
       false:
@@ -261,6 +276,7 @@ export const rules = {
       of: 'LPP1',
       if: defineCondition('the reply is stale, a duplicate or too late', formatAcceptance),
     },
+    row: 'ignore[s|] <a reply|replies>',
     caption: {
       by: 'reply',
       surplus:
@@ -277,6 +293,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on Nack(b, c): record c; count it as a rejection'],
     if: 'the Nack is for the current round and not a duplicate',
+    row: '[is|are] refused',
     caption: '{{node, Node}} receives a Nack because {{from, node}} has promised a higher ballot.',
   },
   LNK2: {
@@ -284,6 +301,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on any other Nack(b, c): only record c'],
     else: { of: 'LNK1', if: 'the Nack is from another round or a duplicate' },
+    row: 'ignore[s|] <a late Nack|late Nacks>',
     caption:
       '{{node, Node}} receives a Nack from {{asker, node}} that no longer affects its current round.',
   },
@@ -297,6 +315,7 @@ export const rules = {
     if: defineCondition('i holds the lease or has a pending proposal', ({ holder, phase }) =>
       holder === true ? 'holds the lease' : formatPseudocodeValue(phase),
     ),
+    row: { true: 'step[s|] down: lease expired', other: 'run[s|] out of time' },
     caption: {
       by: 'holder',
       true: '{{node, Node}}’s lease timer expires, so it no longer holds the lease.',
@@ -309,6 +328,7 @@ export const rules = {
     source: BASIC,
     lines: ['during the restart wait: do not reply to any message'],
     if: 'i is in its restart wait',
+    row: 'stay[s|] silent after a restart',
     caption:
       '{{node, Node}} does not reply to {{asker, node}} because it restarted recently and may have forgotten a promise.',
   },
@@ -320,6 +340,7 @@ export const rules = {
       '  reply with the accepted proposal, or empty',
     ],
     if: compareBallots('b >= promised'),
+    row: { true: 'report[s|] a free lease', other: 'name[s|] {{owner, node}} as holder' },
     caption: {
       by: 'isFree',
       true: '{{node, Node}} replies to {{asker, node}} that the lease is free.',
@@ -336,6 +357,7 @@ export const rules = {
     source: BASIC,
     lines: ['on Prepare(b) or Propose(b), b < promised: reply Nack if nack is on'],
     if: compareBallots('b < promised'),
+    row: { true: 'refuse[s|] {{peers}}: low ballot', other: 'ignore[s|] {{peers}}: low ballot' },
     caption: {
       by: 'nack',
       true: '{{node, Node}} sends a Nack to {{asker, node}} because it has promised a higher ballot.',
@@ -352,6 +374,7 @@ export const rules = {
       '  accepted := (b, p); start timer T; reply',
     ],
     if: compareBallots('b >= promised'),
+    row: 'accept[s|] {{peers}}',
     caption:
       '{{node, Node}} accepts {{asker, node}} as the leaseholder for the next {{leaseMs, duration}}.',
     getValues: ({ message }) => ({ leaseMs: Number(message['forUs']) / 1000 }),
@@ -361,6 +384,7 @@ export const rules = {
     source: BASIC,
     lines: ['when timer T expires: accepted := empty; keep promised'],
     if: 'a proposal is accepted',
+    row: 'see[s|] the lease expire',
     caption:
       'The lease that {{node, node}} granted to {{owner, node}} expires. This acceptor now considers the lease free.',
   },
@@ -369,6 +393,7 @@ export const rules = {
     source: BASIC,
     lines: ['when the restart wait M expires: resume replying'],
     if: 'i is in its restart wait',
+    row: 'may reply again',
     caption: '{{node, Node}} has finished its restart wait and resumes replying to proposers.',
   },
   LLN1: {
@@ -385,6 +410,7 @@ export const rules = {
         formatLearn,
       ),
     },
+    row: 'follow[s|] {{from, node}}',
     caption:
       '{{node, Node}} learns that {{from, node}} holds the lease, so it follows {{from, node}} and does not request the lease.',
   },
@@ -396,6 +422,7 @@ export const rules = {
       'i is the holder or is proposing, or the Learn is stale or late',
       formatLearn,
     ),
+    row: 'ignore[s|] <a claim|claims> to the lease',
     caption: '{{node, Node}} ignores a Learn message in which {{from, node}} claims the lease.',
   },
   LLN3: {
@@ -403,6 +430,7 @@ export const rules = {
     source: HINTS,
     lines: ['when the hint expires: holder := none; if i is a proposer, start a round'],
     if: 'a holder is known',
+    row: { true: 'suspect[s|] {{owner, node}} and run[s|]', other: 'suspect[s|] {{owner, node}}' },
     caption: {
       by: 'startsRound',
       true: '{{node, Node}} has not heard from the leaseholder {{owner, node}} in time, so it sends Prepare to all acceptors.',
@@ -416,6 +444,7 @@ export const rules = {
     source: RELEASING,
     lines: ['on a release request: give up the lease,', '  then send Release(b) to all'],
     if: 'i holds the lease',
+    row: 'step[s|] down and release[s|] the lease',
     caption: '{{node, Node}} steps down and then sends Release to all acceptors.',
   },
   LRE2: {
@@ -423,6 +452,7 @@ export const rules = {
     source: RELEASING,
     lines: ['  if i does not hold the lease: do nothing'],
     else: { of: 'LRE1', if: 'i does not hold the lease' },
+    row: '[has|have] no lease to release',
     caption: '{{node, Node}} has no lease to release.',
   },
   LAC5: {
@@ -430,6 +460,7 @@ export const rules = {
     source: RELEASING,
     lines: ['on Release(b), if the accepted ballot is b: accepted := empty'],
     if: defineCondition('the accepted ballot is b', formatRelease),
+    row: 'free[s|] the lease',
     caption:
       '{{node, Node}} receives Release from {{asker, node}} and now considers the lease free.',
   },
@@ -438,6 +469,7 @@ export const rules = {
     source: RELEASING,
     lines: ['on any other Release: ignore it'],
     else: { of: 'LAC5', if: defineCondition('the accepted ballot is not b', formatRelease) },
+    row: 'ignore[s|] <a release|releases>',
     caption:
       '{{node, Node}} ignores Release from {{asker, node}} because it has no record of that lease.',
   },
@@ -446,6 +478,7 @@ export const rules = {
     source: RELEASING,
     lines: ['on Release from the known holder: expire the hint'],
     if: 'the sender is the known holder',
+    row: { true: 'ask[s|] for the released lease', other: 'stop[s|] following {{peers}}' },
     caption: {
       by: 'startsRound',
       true: '{{from, Node}} has released the lease, so {{node, node}} sends Prepare to all acceptors.',

@@ -64,12 +64,14 @@ export const rules = {
     group: START,
     source: DESIGN_CHOICE,
     do: 'on start: become follower; if i is a proposer, start the retry timer',
+    row: 'start[s|] and wait[s|]',
     caption: '{{node, Node}} starts and waits to hear from a leader.',
   },
   MST2: {
     group: START,
     source: DESIGN_CHOICE,
     do: 'on restart: reload the persistent state, then do the same',
+    row: { true: '[has|have] nothing to recover', other: 'recover[s|] from disk' },
     caption: {
       by: 'isEmpty',
       true: '{{node, Node}} restarts and finds no promise or chosen value on its disk.',
@@ -86,6 +88,7 @@ export const rules = {
     group: START,
     source: 'scenario',
     do: 'if the scenario specifies logs, promises or a leader: start with them',
+    row: { leader: 'start[s|] as leader', other: 'start[s|] as <a follower|followers>' },
     caption: {
       by: 'role',
       none: '{{node, Node}} starts with the log that the scenario specifies.',
@@ -108,6 +111,7 @@ export const rules = {
       '  send Prepare(b, first) to all, where first is the lowest unlearned slot',
     ],
     if: 'role is not leader',
+    row: 'start[s|] <ballot {{b}}|ballots>',
     caption: {
       by: 'writes',
       false:
@@ -121,6 +125,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['when the retry timer fires, if i is the leader: do nothing'],
     else: { of: 'MRT1', if: defineEquality('role', 'leader') },
+    row: 'ignore[s|] the timeout',
     caption: '{{node, Node}} is already the leader, so it ignores the election timeout.',
   },
   MPP1: {
@@ -132,6 +137,7 @@ export const rules = {
       '  reply Promise(b, all accepted values in slots >= first)',
     ],
     if: 'b > maxBal',
+    row: 'promise[s|] {{peers}}',
     caption: {
       by: 'reply',
       empty:
@@ -155,6 +161,7 @@ export const rules = {
     source: PROMISES,
     lines: ['on Prepare(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
+    row: 'refuse[s|] {{peers}}: low ballot',
     caption:
       '{{node, Node}} rejects Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
@@ -164,6 +171,7 @@ export const rules = {
     lines: ['on any other Prepare: ignore it'],
     else: { of: 'MPP1', if: 'b <= maxBal' },
     if: UNANSWERED,
+    row: 'ignore[s|] {{peers}}: low ballot',
     caption:
       '{{node, Node}} ignores Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
@@ -172,6 +180,7 @@ export const rules = {
     source: LOG,
     lines: ['on Promise(b, slots) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('role', 'preparing')],
+    row: 'count[s|] <a promise|promises>',
     caption: '{{node, Node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
@@ -180,6 +189,7 @@ export const rules = {
     source: LOG,
     lines: ['  if a majority has promised: become leader; send Heartbeat to all'],
     if: 'promises >= majority',
+    row: '[is|are] elected leader',
     caption:
       'A majority has promised ballot {{b}}, so {{node, node}} is the leader. There is nothing to recover from earlier ballots.',
   },
@@ -195,6 +205,7 @@ export const rules = {
       'some slots are reported',
       ({ reported }) => `${formatPseudocodeValue(reported)} reported`,
     ),
+    row: '[is|are] elected and recover[s|] slots',
     caption: {
       by: 'hasGaps',
       false:
@@ -217,6 +228,7 @@ export const rules = {
     source: LOG,
     lines: ['on any other Promise: ignore it'],
     if: 'the ballot is not in phase 1',
+    row: 'ignore[s|] <a late promise|late promises>',
     caption: '{{node, Node}} ignores a late Promise for ballot {{b}}.',
   },
   MNK1: {
@@ -224,6 +236,7 @@ export const rules = {
     source: PROMISES,
     lines: ['on Nack(b, maxBal) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('role', 'preparing')],
+    row: '[is|are] refused',
     caption:
       '{{node, Node}} receives a Nack for ballot {{b}} from {{from, node}}. The acceptor has already promised ballot {{maxBal}}.',
   },
@@ -232,6 +245,7 @@ export const rules = {
     source: PROMISES,
     lines: ['  if a majority is no longer possible: abandon the ballot'],
     if: 'acceptors that have not rejected < majority',
+    row: 'cannot win and give[s|] up',
     caption: 'Ballot {{b}} can no longer win a majority, so {{node, node}} abandons it.',
   },
   MNK4: {
@@ -239,6 +253,7 @@ export const rules = {
     source: PROMISES,
     lines: ['on Nack(b, maxBal), if i is the leader of ballot b: step down'],
     if: [defineEquality('role', 'leader'), 'b = ballot'],
+    row: 'see[s|] a higher ballot and step[s|] down',
     caption:
       '{{node, Node}} steps down because a Nack from {{from, node}} reports ballot {{maxBal}}, which is higher than its own ballot {{b}}.',
   },
@@ -247,6 +262,7 @@ export const rules = {
     source: PROMISES,
     lines: ['on any other Nack: only record maxBal'],
     if: 'i is no longer running that ballot',
+    row: 'ignore[s|] <a late Nack|late Nacks>',
     caption:
       '{{node, Node}} receives a Nack from {{from, node}} reporting ballot {{maxBal}}, but it is no longer running ballot {{b}}.',
   },
@@ -258,6 +274,7 @@ export const rules = {
       '  send Accept(b, next free slot, request) to all',
     ],
     if: defineEquality('role', 'leader'),
+    row: 'propose[s|] <slot {{slot}}|slots>',
     caption:
       'The leader, {{node, node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
     getValues: ({ before }) => ({ slot: before.nextSlot }),
@@ -267,6 +284,7 @@ export const rules = {
     source: LOG,
     lines: ['on a client request, otherwise: reject it and name the leader'],
     else: { of: 'MCR1', if: 'role is not leader' },
+    row: 'reject[s|] <a request|requests>',
     caption: {
       by: 'knowsLeader',
       false:
@@ -284,6 +302,7 @@ export const rules = {
       '  follow the owner of b; reply Accepted(b, slot)',
     ],
     if: 'b >= maxBal',
+    row: 'accept[s|] <slot {{slot}}|slots>',
     caption: {
       by: 'writes',
       false:
@@ -297,6 +316,7 @@ export const rules = {
     source: PROMISES,
     lines: ['on Accept(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
+    row: 'refuse[s|] {{peers}}: low ballot',
     caption:
       '{{node, Node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
@@ -306,6 +326,7 @@ export const rules = {
     lines: ['on Accept(b), if b < maxBal and nack is off: ignore it'],
     else: { of: 'MAC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
+    row: 'ignore[s|] {{peers}}: low ballot',
     caption:
       '{{node, Node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
@@ -314,6 +335,7 @@ export const rules = {
     source: LOG,
     lines: ['on Accepted(b, slot), if i is the leader of b and slot is pending: count it'],
     if: defineCondition('i is the leader of b and slot is pending', formatPending),
+    row: 'count[s|] <an acceptance|acceptances>',
     caption:
       '{{node, Node}} needs {{needed}} acceptances for slot {{slot}} and has {{yes}} so far.',
     getValues: ({ after, message }) => ({
@@ -328,6 +350,7 @@ export const rules = {
       '    add it to the ledger; send Chosen(b, slot, value) to all other nodes',
     ],
     if: 'acceptances >= majority',
+    row: '[has|have] a majority for <slot {{slot}}|slots>',
     caption: {
       by: 'hasPeers',
       false: 'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen.',
@@ -346,6 +369,7 @@ export const rules = {
       of: 'MAD1',
       if: defineCondition('i is not the leader of b, or slot is not pending', formatPending),
     },
+    row: 'ignore[s|] <a late reply|late replies>',
     caption: '{{node, Node}} ignores a late Accepted message for slot {{slot}}.',
   },
   MCH1: {
@@ -353,6 +377,7 @@ export const rules = {
     source: LOG,
     lines: ['on Chosen(b, slot, value), if slot is new: add it to the ledger'],
     if: 'slot is not in the ledger',
+    row: 'learn[s|] <slot {{slot}}|slots>',
     caption: {
       by: 'hasGap',
       false:
@@ -370,6 +395,7 @@ export const rules = {
     source: LOG,
     lines: ['on any other Chosen: ignore it'],
     else: { of: 'MCH1', if: 'slot is in the ledger' },
+    row: 'already know[s|] <slot {{slot}}|the slots>',
     caption: '{{node, Node}} already knows the value chosen for slot {{slot}}.',
   },
   MHB1: {
@@ -377,6 +403,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['every heartbeatMs, if i is the leader: send Heartbeat(b, ledger) to all'],
     if: defineEquality('role', 'leader'),
+    row: 'send[s|] heartbeats',
     caption:
       '{{node, Node}} sends a Heartbeat to the other nodes so that none of them starts a new ballot.',
   },
@@ -385,6 +412,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['  resend Accept for slots pending since the previous heartbeat'],
     if: 'slots have been pending since the last heartbeat',
+    row: 'resend[s|] pending slots',
     caption:
       '{{node, Node}} sends a Heartbeat to the other nodes and resends Accept for pending {{slots}}.',
     getValues: ({ step }) => ({ slots: formatSlotRange(findProposedSlots(step)) }),
@@ -397,6 +425,7 @@ export const rules = {
       '  follow the owner of b; restart the retry timer; reply HeartbeatReply(b, ledger)',
     ],
     if: 'b >= maxBal and b >= the leader’s ballot',
+    row: 'follow[s|] {{leader, node}}',
     caption:
       '{{node, Node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader, node}} as the leader.',
     getValues: ({ after }) => ({ leader: after.leader ?? '' }),
@@ -406,6 +435,7 @@ export const rules = {
     source: PROMISES,
     lines: ['on Heartbeat(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
+    row: 'reject[s|] the stale leader',
     caption:
       '{{node, Node}} rejects the Heartbeat from {{from, node}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
@@ -415,6 +445,7 @@ export const rules = {
     lines: ['on any other Heartbeat: ignore it'],
     else: { of: 'MHB3', if: 'b < maxBal or b < the leader’s ballot' },
     if: UNANSWERED,
+    row: 'ignore[s|] the stale leader',
     caption:
       '{{node, Node}} silently ignores the Heartbeat from {{from, node}} in ballot {{b}}, which is out of date.',
   },
@@ -423,6 +454,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on HeartbeatReply(b, ledger), if the follower is up to date: do nothing'],
     if: 'follower’s ledger >= ledger at last heartbeat',
+    row: 'hear[s|] from {{peers}}',
     caption:
       '{{node, Node}} learns from a HeartbeatReply that {{from, node}}’s ledger is up to date.',
   },
@@ -431,6 +463,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on HeartbeatReply, if the follower is missing slots: send Chosen for each'],
     else: { of: 'MHR1', if: 'follower’s ledger < ledger at last heartbeat' },
+    row: 'help[s|] {{peers}} catch up',
     caption:
       '{{from, Node}}’s ledger is complete only up to slot {{chosen}}, so {{node, node}} sends Chosen for the missing slots.',
   },
@@ -439,6 +472,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on HeartbeatReply for another ballot: ignore it'],
     if: 'i is not the leader of b',
+    row: 'ignore[s|] <a late reply|late replies>',
     caption:
       '{{node, Node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
   },

@@ -37,6 +37,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on start, if i is a proposer: propose after proposeAt'],
     if: 'i is a proposer',
+    row: 'start[s|] and wait[s|]',
     caption: {
       by: 'ms',
       null: '{{node, Node}} starts and waits for its turn to propose.',
@@ -49,6 +50,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on start, otherwise: act only as acceptor and learner'],
     else: { of: 'ST1', if: 'i is not a proposer' },
+    row: 'start[s|] as <an acceptor|acceptors>',
     caption:
       '{{node, Node}} starts. It is not a proposer, so it acts only as an acceptor and a learner.',
   },
@@ -57,6 +59,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on restart, if i is a proposer: start the retry timer'],
     if: 'i is a proposer',
+    row: '[does|do] not know the result',
     caption: {
       by: 'ms',
       null: '{{node, Node}} restarts without knowing the chosen value.',
@@ -73,6 +76,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on restart, otherwise: act only as acceptor and learner'],
     else: { of: 'ST3', if: 'i is not a proposer' },
+    row: '[does|do] not know the result',
     caption:
       '{{node, Node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
   },
@@ -81,6 +85,7 @@ export const rules = {
     source: 'scenario',
     lines: ['if the scenario names a leader: start with it already chosen'],
     if: 'the scenario names a leader',
+    row: { true: 'start[s|] as leader', other: 'start[s|] as <a follower|followers>' },
     caption: {
       by: 'isChosen',
       true: 'The run starts with {{node, node}} already chosen as the leader.',
@@ -103,6 +108,7 @@ export const rules = {
     source: PROGRESS,
     lines: ['  if i already knows the chosen value: do nothing'],
     else: { of: 'RT1', if: KNOWS },
+    row: '[has|have] nothing to propose',
     caption:
       '{{node, Node}} already knows that {{chosen, node}} was chosen. The decision is final, so there is nothing to propose.',
   },
@@ -114,6 +120,7 @@ export const rules = {
       '  b := smallest ballot owned by i above all ballots seen',
       '  persist b; start the retry timer; send Prepare(b) to all',
     ],
+    row: 'start[s|] <ballot {{b}}|ballots>',
     caption: {
       by: 'cause',
       turn: 'It is {{node, node}}’s turn to propose. It starts ballot {{b}} and sends Prepare to all acceptors.',
@@ -147,6 +154,11 @@ export const rules = {
       '  reply Promise(b, maxVBal, maxVal)',
     ],
     if: 'b > maxBal',
+    row: {
+      value: 'promise[s|] {{peers}}, report[s|] {{vVal, node}}',
+      valueWrites: 'promise[s|] {{peers}}, report[s|] {{vVal, node}}',
+      other: 'promise[s|] {{peers}}',
+    },
     caption: {
       by: 'reply',
       empty:
@@ -169,6 +181,7 @@ export const rules = {
     source: SIMPLE,
     lines: ['on Prepare(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
+    row: 'refuse[s|] {{peers}}: low ballot',
     caption:
       '{{node, Node}} rejects Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
@@ -180,6 +193,7 @@ export const rules = {
     if: defineCondition('b = maxBal, or nack is off', ({ b, maxBal, nack }) =>
       b === maxBal ? 'already promised' : formatNackSetting(nack),
     ),
+    row: 'ignore[s|] {{peers}}: low ballot',
     caption:
       '{{node, Node}} ignores Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
@@ -188,6 +202,7 @@ export const rules = {
     source: SIMPLE,
     lines: ['on Promise(b, vBal, vVal) for the current phase 1: count it'],
     if: ['b = ballot', defineEquality('phase', 'preparing')],
+    row: 'count[s|] <a promise|promises>',
     caption: '{{node, Node}} needs {{needed}} promises for ballot {{b}} and has {{yes}} so far.',
     getValues: ({ after }) => ({ yes: after.promises.length }),
   },
@@ -199,6 +214,7 @@ export const rules = {
       '    value := i; send Accept(b, value) to all',
     ],
     if: ['promises >= majority', 'no value is reported'],
+    row: 'propose[s|] [itself|themselves]',
     caption:
       'A majority has promised ballot {{b}}, and no acceptor reported a value. {{node, Node}} sends Accept with itself as the value.',
   },
@@ -211,6 +227,7 @@ export const rules = {
       '    send Accept(b, value) to all',
     ],
     if: ['promises >= majority', 'a value is reported'],
+    row: 'must propose {{v, node}}',
     caption:
       'A majority has promised ballot {{b}}. The latest value reported is {{v, node}}, from ballot {{vBal}}, so {{node, node}} must propose {{v, node}}.',
     getValues: ({ after }) => ({
@@ -223,6 +240,7 @@ export const rules = {
     source: SIMPLE,
     lines: ['on any other Promise: ignore it'],
     if: 'the ballot is not in phase 1',
+    row: 'ignore[s|] <a late promise|late promises>',
     caption: '{{node, Node}} ignores a late Promise for ballot {{b}}.',
   },
   AC1: {
@@ -234,6 +252,7 @@ export const rules = {
       '  send Accepted(b, v) to the proposer, or to all learners',
     ],
     if: 'b >= maxBal',
+    row: 'accept[s|] {{v, node}}',
     caption: {
       by: 'reply',
       distinguished:
@@ -251,6 +270,7 @@ export const rules = {
     source: SIMPLE,
     lines: ['on Accept(b, v), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
+    row: 'refuse[s|] {{peers}}: low ballot',
     caption:
       '{{node, Node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
   },
@@ -260,6 +280,7 @@ export const rules = {
     lines: ['on Accept(b, v), if b < maxBal and nack is off: ignore it'],
     else: { of: 'AC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
+    row: 'ignore[s|] {{peers}}: low ballot',
     caption:
       '{{node, Node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
@@ -268,6 +289,7 @@ export const rules = {
     source: SIMPLE,
     lines: ['on Nack(b, maxBal) for the current ballot: count it'],
     if: ['b = ballot', 'phase = preparing or accepting'],
+    row: '[is|are] refused',
     caption:
       '{{node, Node}} receives a Nack for ballot {{b}} from {{from, node}}. The acceptor has already promised ballot {{maxBal}}.',
   },
@@ -279,6 +301,7 @@ export const rules = {
       '    abandon the ballot; wait for the retry timer',
     ],
     if: 'acceptors that have not rejected < majority',
+    row: 'cannot win and give[s|] up',
     caption:
       'Ballot {{b}} can no longer win a majority. {{node, Node}} abandons it and waits before retrying with a higher ballot.',
   },
@@ -287,6 +310,7 @@ export const rules = {
     source: SIMPLE,
     lines: ['on any other Nack: only record maxBal'],
     if: 'i is no longer running that ballot',
+    row: 'ignore[s|] <a late Nack|late Nacks>',
     caption:
       '{{node, Node}} receives a Nack from {{from, node}} reporting ballot {{maxBal}}, but it is no longer running ballot {{b}}.',
   },
@@ -295,6 +319,7 @@ export const rules = {
     source: LEARNING,
     lines: ['on Accepted(b, v), if no value is learned yet: count it for b'],
     if: DOES_NOT_KNOW,
+    row: 'count[s|] <an acceptance|acceptances>',
     caption:
       '{{node, Node}} needs {{needed}} acceptances to learn that {{v, node}} is chosen in ballot {{b}}, and has {{yes}} so far.',
     getValues: ({ after, message }) => ({
@@ -306,6 +331,11 @@ export const rules = {
     source: LEARNING,
     lines: ['  if a majority has accepted ballot b: v is chosen; leader := v'],
     if: 'acceptances in b >= majority',
+    row: {
+      self: '[is|are] chosen by a majority',
+      selfAnnounced: '[is|are] chosen by a majority',
+      other: 'learn[s|] that {{v, node}} is chosen',
+    },
     caption: {
       by: 'outcome',
       self: 'A majority has accepted the value {{node}} in ballot {{b}}, so {{node, node}} is chosen.',
@@ -332,6 +362,7 @@ export const rules = {
     source: LEARNING,
     lines: ['on Accepted, if a value is already learned: ignore it'],
     else: { of: 'AD1', if: KNOWS },
+    row: 'already know[s|] the result',
     caption: '{{node, Node}} already knows that {{chosen, node}} was chosen.',
   },
   CH2: {
@@ -339,6 +370,7 @@ export const rules = {
     source: LEARNING,
     lines: ['on Chosen(b, v), if no value is learned yet: leader := v'],
     if: DOES_NOT_KNOW,
+    row: 'learn[s|] that {{v, node}} is chosen',
     caption:
       '{{node, Node}} learns from {{from, node}} that {{v, node}} was chosen in ballot {{b}}.',
   },
@@ -347,6 +379,7 @@ export const rules = {
     source: LEARNING,
     lines: ['on any other Chosen: ignore it'],
     else: { of: 'CH2', if: KNOWS },
+    row: 'already know[s|] the result',
     caption: '{{node, Node}} already knows that {{chosen, node}} was chosen.',
   },
 } satisfies TypedRuleTable<SingleState, SingleParams>;

@@ -14,6 +14,7 @@ export const checkQuorumAndLeaseRules = {
       'if checkQuorum and leader, once every minimum election timeout:',
       '  if a majority has responded since the last check: remain leader; clear active',
     ],
+    row: 'pass[es|] the quorum check',
     caption: {
       by: 'how',
       alone:
@@ -31,6 +32,7 @@ export const checkQuorumAndLeaseRules = {
   CQ2: {
     ...onQuorum,
     do: ['  else: become follower in the same term'],
+    row: 'step[s|] down: no quorum',
     caption: {
       by: 'isJoint',
       true: '{{node, Node}} has not heard from majorities of both the old and the new voters since the last quorum check. It steps down.',
@@ -47,6 +49,7 @@ export const checkQuorumAndLeaseRules = {
       '  if leader, or heard from a leader within the minimum election timeout: ignore it',
       '  (Consul exempts a request from that leader)',
     ],
+    row: 'ignore[s|] {{peers}}: leader alive',
     caption: {
       by: 'role',
       leader:
@@ -63,6 +66,7 @@ export const checkQuorumAndLeaseRules = {
       'if leaderLease, when a majority has acknowledged a round of heartbeats:',
       '  lease expiry := time the round was sent + minimum election timeout / 1.1',
     ],
+    row: 'extend[s|] [its|their] lease',
     caption:
       "A majority has acknowledged {{node, node}}'s heartbeat, so its lease is valid for another {{leftMs, duration}}.",
     getValues: ({ step, after }) => {
@@ -74,6 +78,7 @@ export const checkQuorumAndLeaseRules = {
     ...onLease,
     source: 'hashicorp/raft',
     do: 'when the lease expires: become follower in the same term',
+    row: 'step[s|] down: lease expired',
     caption: {
       by: 'byHand',
       true: "{{node, Node}}'s lease timer expires early, so it steps down.",

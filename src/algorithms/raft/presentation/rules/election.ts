@@ -39,6 +39,7 @@ const startupRules = {
       'become follower in term 0',
       'start the election timer with a random timeout in [min, max]',
     ],
+    row: 'start[s|] as <a follower|followers>',
     caption: '{{node, Node}} starts as a follower and waits to hear from a leader.',
   },
   ST2: {
@@ -49,6 +50,7 @@ const startupRules = {
       '  log := the specified log; currentTerm := the specified term, or the highest in any log',
       '  the leader sends AppendEntries to all other servers, which follow it',
     ],
+    row: { self: 'start[s|] as leader', other: 'start[s|] as <a follower|followers>' },
     caption: {
       by: 'leader',
       self: '{{node, Node}} starts as the leader of term {{term}}.',
@@ -65,6 +67,10 @@ const startupRules = {
       'become follower; commitIndex := 0',
       'start the election timer with a random timeout in [min, max]',
     ],
+    row: {
+      nothing: '[has|have] nothing to recover',
+      other: 'recover[s|] <term {{term}}|from disk>',
+    },
     caption: {
       by: 'kept',
       // Nothing is recovered if nothing was persisted or the disk was wiped.
@@ -100,6 +106,14 @@ const startupRules = {
       'if electionTimerReset says so: reset the election timer',
     ],
     priority: 4,
+    row: {
+      follower: 'move[s|] to <term {{term}}|a later term>',
+      leader: 'see[s|] <term {{term}}|a later term> and step[s|] down',
+      'leader follows': 'step[s|] down for {{from, node}}',
+      'candidate follows': 'give[s|] up and follow[s|] {{from, node}}',
+      'precandidate follows': 'give[s|] up and follow[s|] {{from, node}}',
+      other: 'see[s|] <term {{term}}|a later term> and give[s|] up',
+    },
     caption: {
       by: 'news',
       follower:
@@ -165,7 +179,7 @@ const candidacyRules = {
     ],
     row: {
       early: 'time[s|] out early',
-      other: '[starts an election|start elections] for term {{term}}',
+      other: '[starts an election|start elections]< for term {{term}}|>',
     },
     caption: {
       by: 'how',
@@ -196,6 +210,7 @@ const candidacyRules = {
     ...onTimer,
     if: 'leader',
     do: 'do nothing',
+    row: 'ignore[s|] the timeout',
     caption:
       '{{node, Node}} ignores the election timeout because it is the leader of term {{term}}.',
   },
@@ -222,6 +237,7 @@ const votingRules = {
     source: FIGURE_2,
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
+    row: 'refuse[s|] {{peers}}: old term',
     caption:
       "{{node, Node}} rejects {{from, node}}'s vote request for term {{asked}} because it is already in term {{term}}.",
   },
@@ -230,6 +246,10 @@ const votingRules = {
     source: 'Raft §5.4.1',
     if: "candidate's (lastLogTerm, lastLogIndex) < voter's (lastLogTerm, lastLogIndex)",
     do: ['reject'],
+    row: {
+      leader: 'step[s|] down, but refuse[s|] {{peers}}',
+      other: 'refuse[s|] {{peers}}: log behind',
+    },
     caption: {
       by: 'role',
       leader:
@@ -246,6 +266,7 @@ const votingRules = {
     source: 'Raft §5.2',
     if: 'votedFor is another server',
     do: 'reject',
+    row: 'refuse[s|] a second vote',
     caption: {
       by: 'whom',
       self: "{{node, Node}} rejects {{from, node}}'s vote request because it has already voted for itself in term {{term}}.",
@@ -263,7 +284,7 @@ const votingRules = {
       'else: votedFor := the candidate; reset the election timer',
       '  persist currentTerm and votedFor, then grant the vote',
     ],
-    row: 'vote[s|] for {{peers}}',
+    row: { leader: 'step[s|] down and vote[s|] for {{peers}}', other: 'vote[s|] for {{peers}}' },
     caption: {
       by: 'how',
       first: '{{node, Node}} has not voted in term {{term}} yet, so it votes for {{from, node}}.',
@@ -316,6 +337,7 @@ const voteCountingRules = {
     source: FIGURE_2,
     if: 'not candidate, or message.term < currentTerm',
     do: 'ignore',
+    row: 'ignore[s|] <a late reply|late replies>',
     caption: {
       by: 'role',
       leader:
@@ -327,7 +349,11 @@ const voteCountingRules = {
   RVR2: {
     ...onReply,
     do: 'count the first reply from each voter in this term',
-    row: { true: 'count[s|] a vote', false: '[is|are] refused' },
+    row: {
+      true: 'count[s|] <a vote|votes>',
+      false: '[is|are] refused',
+      other: 'count[s|] <a reply|replies>',
+    },
     caption: {
       by: 'how',
       true: "{{node, Node}} receives {{from, node}}'s vote, but it needs {{majority}} votes and has only {{yes}} so far.",
@@ -343,7 +369,7 @@ const voteCountingRules = {
     if: 'votes granted >= majority',
     lines: ['if a majority of voters have granted their vote: become leader'],
     priority: 1,
-    row: 'is elected leader',
+    row: '[is|are] elected leader',
     caption: {
       by: 'isJoint',
       true: '{{node, Node}} is elected leader for term {{term}} by majorities of both the old and the new voters.',
@@ -359,6 +385,7 @@ const voteCountingRules = {
       '  become follower in the same term',
       '  if electionTimerReset = etcd: reset the election timer',
     ],
+    row: 'cannot win and give[s|] up',
     caption: {
       by: 'isJoint',
       true: '{{node, Node}} can no longer win majorities of both the old and the new voters in term {{term}}, so it reverts to follower.',

@@ -42,6 +42,7 @@ export const membershipRules = {
     source: 'Raft thesis §4.1',
     if: 'unknown server, not leader, no change, or no voters would remain',
     do: 'do nothing',
+    row: { noChange: '[has|have] nothing to change', other: 'reject[s|] the change' },
     caption: {
       by: 'why',
       unknownNode:
@@ -59,6 +60,7 @@ export const membershipRules = {
     source: 'Raft thesis §3.10, §4.1; etcd-io/raft',
     if: 'a leadership transfer or another membership change is in progress',
     do: 'reject',
+    row: 'reject[s|] the change for now',
     caption: {
       by: 'transferee',
       null: '{{node, Node}} rejects the membership change because the previous one is not committed yet. Only one is allowed at a time.',
@@ -71,6 +73,7 @@ export const membershipRules = {
     source: 'Raft thesis §4.2.1; etcd',
     if: 'a learner to be promoted is missing a committed entry older than one election timeout',
     do: 'reject',
+    row: 'refuse[s|] to promote {{behind, node}}',
     caption:
       '{{node, Node}} refuses to promote {{behind, node}}, which has not caught up with the log yet.',
   },
@@ -83,6 +86,7 @@ export const membershipRules = {
       'make the change once that entry is committed',
     ],
     priority: 2,
+    row: 'reject[s|] the change for now',
     caption:
       '{{node, Node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
   },
@@ -97,6 +101,16 @@ export const membershipRules = {
       '  replicate the configuration to all of its members',
     ],
     priority: 3,
+    row: {
+      added: 'add[s|] {{who, node}} as a voter',
+      promoted: 'promote[s|] {{who, node}} to voter',
+      removed: 'remove[s|] {{who, node}}',
+      dropped: 'remove[s|] {{who, node}}',
+      demoted: 'demote[s|] {{who, node}} to learner',
+      learner: 'add[s|] {{who, node}} as a learner',
+      joint: 'enter[s|] joint consensus',
+      other: 'change[s|] the voters',
+    },
     caption: {
       by: 'what',
       added:
@@ -133,6 +147,7 @@ export const membershipRules = {
       '  append the new configuration on its own',
     ],
     priority: 3,
+    row: 'leave[s|] joint consensus',
     caption:
       'The joint configuration is committed, so {{node, node}} switches to the new configuration ({{members}}).',
     getValues: getVoterValues,
@@ -142,6 +157,7 @@ export const membershipRules = {
     source: 'Raft thesis §4.2.2',
     do: 'if the leader is not a voter in that configuration: step down',
     priority: 4,
+    row: 'step[s|] down: not a voter',
     caption:
       'The new configuration is committed and {{node, node}} is no longer a voter, so it steps down.',
   },
@@ -150,6 +166,11 @@ export const membershipRules = {
     source: 'Raft thesis §4.1',
     do: 'use the latest configuration in the log, whether or not it is committed',
     priority: 2,
+    row: {
+      cut: 'lose[s|] a configuration',
+      joint: 'store[s|] a joint configuration',
+      other: 'store[s|] a new configuration',
+    },
     caption: {
       by: 'how',
       cut: "{{node, Node}} deletes entries that conflict with {{from, node}}'s log, including a configuration. Its list of voters is now {{members, node}}.",
@@ -171,6 +192,7 @@ export const membershipRules = {
     source: 'etcd-io/raft; Raft thesis §4.2.2',
     if: 'not a voter in the latest configuration, and not needed to commit it',
     do: 'wait for a message from a leader',
+    row: 'may not run: not a voter',
     caption:
       '{{node, Node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
   },

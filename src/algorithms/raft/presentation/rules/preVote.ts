@@ -20,6 +20,7 @@ export const preVoteRules = {
       '  reset the election timer to a random timeout in [min, max]',
       '  send PreVote(currentTerm + 1, lastLogIndex, lastLogTerm) to all other servers',
     ],
+    row: 'ask[s|] for pre-votes',
     caption:
       '{{node, Node}} times out. Before starting term {{next}}, it uses PreVote to find out whether it could win.',
     getValues: ({ after }) => ({ next: after.stable.currentTerm + 1 }),
@@ -29,6 +30,7 @@ export const preVoteRules = {
     source: 'etcd issue 8501',
     if: ['ignoreStalePreVote', 'message.term < currentTerm'],
     do: 'do not reply',
+    row: 'ignore[s|] {{peers}}: old term',
     caption:
       "{{node, Node}} ignores {{from, node}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
   },
@@ -37,6 +39,7 @@ export const preVoteRules = {
     source: ETCD,
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
+    row: 'refuse[s|] {{peers}}: old term',
     caption:
       "{{node, Node}} rejects {{from, node}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
   },
@@ -51,6 +54,7 @@ export const preVoteRules = {
       'if message.term = currentTerm and (voted for another server, or has not voted but knows the leader):',
       '  reject',
     ],
+    row: 'refuse[s|] {{peers}}: term taken',
     caption: {
       by: 'votedFor',
       null: "{{node, Node}} rejects {{from, node}}'s PreVote for term {{asked}} because {{leader, node}} is already the leader of that term.",
@@ -62,6 +66,7 @@ export const preVoteRules = {
     ...onPreVote,
     if: "the candidate's log is less up-to-date than the voter's",
     do: 'reject',
+    row: 'refuse[s|] {{peers}}: log behind',
     caption:
       "{{node, Node}} rejects {{from, node}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
   },
@@ -73,6 +78,7 @@ export const preVoteRules = {
       'leader, or heard from a leader within the minimum election timeout',
     ],
     do: 'reject',
+    row: 'refuse[s|] {{peers}}: leader alive',
     caption: {
       by: 'role',
       leader:
@@ -84,6 +90,7 @@ export const preVoteRules = {
   PV5: {
     ...onPreVote,
     do: 'else: grant the pre-vote, without persisting anything or resetting the timer',
+    row: 'give[s|] {{peers}} a pre-vote',
     caption:
       "{{node, Node}} grants {{from, node}}'s PreVote for term {{asked}}. It writes nothing to disk and stays in term {{term}}.",
   },
@@ -92,12 +99,18 @@ export const preVoteRules = {
     source: ETCD,
     if: 'not pre-candidate, or the pre-vote was granted for a different term',
     do: 'ignore',
+    row: 'ignore[s|] <a late reply|late replies>',
     caption:
       '{{node, Node}} ignores the reply from {{from, node}} because that pre-vote round has ended.',
   },
   PVR2: {
     ...onReply,
     do: 'count the first reply from each voter',
+    row: {
+      true: 'count[s|] <a pre-vote|pre-votes>',
+      false: '[is|are] refused a pre-vote',
+      other: 'count[s|] <a reply|replies>',
+    },
     caption: {
       by: 'how',
       true: "{{node, Node}} receives {{from, node}}'s pre-vote, but it needs {{majority}} pre-votes and has only {{yes}} so far.",
@@ -113,6 +126,7 @@ export const preVoteRules = {
     if: 'pre-votes granted >= majority',
     lines: ['if a majority of voters have granted their pre-vote: start an election (E1)'],
     priority: 1,
+    row: '[starts an election|start elections]< for term {{term}}|>',
     caption: {
       by: 'isJoint',
       true: '{{node, Node}} has pre-votes from majorities of both the old and the new voters, so it starts an election for term {{term}}.',
@@ -128,6 +142,7 @@ export const preVoteRules = {
       'if rejections have made a majority impossible: become follower in the same term',
       '  if electionTimerReset = etcd: reset the election timer',
     ],
+    row: 'lose[s|] the pre-vote',
     caption: {
       by: 'isJoint',
       true: '{{node, Node}} can no longer get pre-votes from majorities of both the old and the new voters. It reverts to follower in term {{term}}.',

@@ -19,6 +19,7 @@ export const readRules = {
     source: 'the stale reads that Raft §8 warns about',
     if: 'reads = local, or (reads = leader and this server is the leader)',
     do: 'reply from the local state machine',
+    row: 'serve[s|] <a read|reads> unchecked',
     caption: {
       by: 'value',
       null: '{{node, Node}} serves the read of {{key}} from its local state, without contacting other nodes. The key has no value.',
@@ -38,6 +39,7 @@ export const readRules = {
       'if reads = lease, the lease is valid, no transfer has started',
       '  and the commit index from earlier terms is known: reply immediately',
     ],
+    row: 'serve[s|] <a read|reads> under a lease',
     caption: {
       by: 'value',
       null: '{{node, Node}} holds a lease, so it serves the read of {{key}} immediately. The key has no value.',
@@ -50,6 +52,7 @@ export const readRules = {
     ...onRead,
     do: 'else if reads = lease or readIndex: send a round of heartbeats and wait for the replies',
     priority: 1,
+    row: 'check[s|] before <a read|reads>',
     caption:
       'Before serving the read of {{key}}, {{node, node}} sends heartbeats to confirm that it is still the leader.',
   },
@@ -61,6 +64,7 @@ export const readRules = {
       "  (or all entries are); if reads = log, reply once the read's entry is applied",
     ],
     priority: 2,
+    row: { many: 'serve[s|] the pending reads', other: 'serve[s|] <a read|reads>' },
     caption: {
       by: 'what',
       many: '{{node, Node}} serves {{count}} pending reads.',

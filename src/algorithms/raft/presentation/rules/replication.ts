@@ -28,6 +28,7 @@ const leaderRules = {
     group: 'When the heartbeat timer fires',
     source: 'Raft §5.2',
     do: ['send an empty AppendEntries to all other servers', 'reset the heartbeat timer'],
+    row: { true: '[has|have] no followers', other: 'send[s|] heartbeats' },
     caption: {
       by: 'isAlone',
       true: '{{node, Node}} is the leader of a single-node cluster, so it has no heartbeats to send.',
@@ -53,6 +54,7 @@ const followerRules = {
       'if message.term < currentTerm: reject; reply with currentTerm',
       '  (the stale leader adopts that term, which lets a server stuck in a higher term rejoin)',
     ],
+    row: 'reject[s|] the stale leader',
     caption:
       '{{node, Node}} rejects AppendEntries from {{from, node}}, the stale leader of term {{asked}}, because it is already in term {{term}}.',
   },
@@ -62,6 +64,7 @@ const followerRules = {
     if: 'candidate or pre-candidate',
     do: 'become follower, since this term already has a leader',
     priority: 3,
+    row: 'give[s|] up and follow[s|] {{from, node}}',
     caption: {
       by: 'role',
       precandidate:
@@ -74,6 +77,7 @@ const followerRules = {
     ...onEntries,
     source: 'Raft §5.2',
     do: ['leader := the sender', 'reset the election timer to a random timeout in [min, max]'],
+    row: { true: 'follow[s|] {{from, node}}', other: 'hear[s|] from {{peers}}' },
     caption: {
       by: 'isNews',
       true: '{{node, Node}} recognizes {{from, node}} as the leader of term {{term}}.',
@@ -84,6 +88,7 @@ const followerRules = {
     ...onEntries,
     if: 'the log has no entry at prevIndex with term prevTerm',
     do: ['reject with hint min(last log index, prevIndex - 1)'],
+    row: 'report[s|] a log mismatch',
     caption: {
       by: 'found',
       '-1': '{{node, Node}} rejects AppendEntries because it has no entry at index {{prevIndex}}, so {{from, node}} must send earlier entries first.',
@@ -96,6 +101,7 @@ const followerRules = {
     if: 'an existing entry conflicts with a new one',
     do: 'delete the existing entry and all that follow it',
     priority: 2,
+    row: 'overwrite[s|] entries',
     caption:
       "{{node, Node}} deletes its conflicting entries from index {{first}} onward and stores {{from, node}}'s entries up to index {{last}}.",
   },
@@ -103,6 +109,7 @@ const followerRules = {
     ...onEntries,
     do: 'append any entries not already in the log; persist the log, then reply',
     priority: 1,
+    row: 'append[s|] entries',
     caption:
       '{{node, Node}} stores the entries from the leader, {{from, node}}, up to index {{last}}.',
   },
@@ -111,6 +118,7 @@ const followerRules = {
     source: FIGURE_2,
     if: 'min(leaderCommit, index of the last new entry) > commitIndex',
     lines: ['commitIndex := min(leaderCommit, index of the last new entry), if that is higher'],
+    row: 'learn[s|] of a commit',
     caption: '{{node, Node}} learns that the entries up to index {{index}} are committed.',
   },
 } satisfies Rules;
@@ -139,6 +147,7 @@ const replyRules = {
     source: FIGURE_2,
     if: 'not leader, or message.term is stale, or the sender is not a member',
     do: 'ignore',
+    row: 'ignore[s|] <a late reply|late replies>',
     caption: {
       by: 'why',
       leader:
@@ -159,6 +168,7 @@ const replyRules = {
       '  if the follower was already behind at the last heartbeat: resend the missing entries',
     ],
     priority: -1,
+    row: { rest: 'send[s|] more entries', other: 'get[s|] <an acknowledgment|acknowledgments>' },
     caption: {
       by: 'what',
       rest: '{{from, Node}} has acknowledged the entries up to index {{index}}, so {{node, node}} sends the ones that follow.',
@@ -171,6 +181,10 @@ const replyRules = {
     ...onReply,
     do: 'if rejected: lower nextIndex for the follower to hint + 1 and retry',
     priority: -1,
+    row: {
+      true: 'ignore[s|] <a late rejection|late rejections>',
+      other: 'back[s|] up for {{peers}}',
+    },
     caption: {
       by: 'isLate',
       true: 'Despite the rejection from {{from, node}}, {{node, node}} does not lower nextIndex any further.',
@@ -188,6 +202,7 @@ const replyRules = {
       'if N > commitIndex and log[N].term = currentTerm:',
       '  commitIndex := N; apply the entries; notify all followers immediately',
     ],
+    row: 'commit[s|] <up to entry {{index}}|entries>',
     caption: {
       by: 'how',
       alone:
@@ -213,6 +228,7 @@ const replyRules = {
     ...onCommit,
     source: 'Raft §5.4.2, Figure 8',
     do: 'if log[N].term < currentTerm: do not commit yet; the entry could still be overwritten',
+    row: 'cannot commit old entries yet',
     caption: {
       by: 'isJoint',
       true: 'Entries from earlier terms have reached both majorities, but {{node, node}} cannot commit them until it commits one from term {{term}}.',
@@ -233,6 +249,7 @@ const clientRequestRules = {
       '  send AppendEntries to all other servers immediately',
     ],
     priority: 1,
+    row: 'append[s|] <a request|requests>',
     caption:
       '{{node, Node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
   },
@@ -240,6 +257,7 @@ const clientRequestRules = {
     ...onRequest,
     if: 'not leader',
     do: 'reject and redirect to the leader, if known',
+    row: 'reject[s|] <a request|requests>',
     caption: {
       by: 'leader',
       null: '{{node, Node}} rejects the request because it is not the leader. It does not know where to redirect the client.',
@@ -252,6 +270,7 @@ const clientRequestRules = {
     source: 'Raft thesis §3.10',
     if: 'a leadership transfer is in progress',
     do: 'reject',
+    row: 'reject[s|] <a request|requests>',
     caption:
       '{{node, Node}} rejects the request because it is transferring leadership to {{target, node}}.',
   },

@@ -21,6 +21,7 @@ export const snapshotRules = {
     source: THESIS,
     do: 'if the follower needs entries that have been compacted: send InstallSnapshot instead',
     priority: 2,
+    row: 'send[s|] {{peers}} a snapshot',
     caption:
       '{{from, Node}} needs entries that {{node, node}} has already compacted, so {{node, node}} sends a snapshot up to index {{index}} instead.',
   },
@@ -32,6 +33,7 @@ export const snapshotRules = {
       "  if the log contains the snapshot's last entry: keep the entries after it",
     ],
     priority: 3,
+    row: 'install[s|] <a snapshot|snapshots>',
     caption:
       "{{node, Node}} installs {{from, node}}'s snapshot, which covers the log up to index {{index}}.",
   },

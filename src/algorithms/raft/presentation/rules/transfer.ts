@@ -11,6 +11,7 @@ export const transferRules = {
     source: 'etcd-io/raft',
     if: 'not leader, or the target is not an eligible voter, or the same transfer is in progress',
     do: 'do nothing',
+    row: { same: '[is|are] already handing over', other: 'cannot hand over' },
     caption: {
       by: 'why',
       follows: '{{node, Node}} is not the leader, so it cannot transfer leadership.',
@@ -30,6 +31,10 @@ export const transferRules = {
       '  send the target any entries it is missing',
     ],
     priority: 4,
+    row: {
+      true: 'hand[s|] over to {{target, node}}',
+      other: 'prepare[s|] {{target, node}} to take over',
+    },
     caption: {
       by: 'hasAll',
       true: '{{node, Node}} transfers leadership to {{target, node}}, whose log is up-to-date, by sending it TimeoutNow.',
@@ -41,12 +46,14 @@ export const transferRules = {
     ...onTransfer,
     do: "when the target's log is up-to-date, including any accepted change: send it TimeoutNow",
     priority: 3,
+    row: 'hand[s|] over to {{peers}}',
     caption:
       "{{from, Node}}'s log is now up-to-date, so {{node, node}} sends it TimeoutNow to make it start an election.",
   },
   TL4: {
     ...onTransfer,
     do: 'when the transfer times out: abort it and accept requests again',
+    row: 'abort[s|] the transfer',
     caption:
       'The transfer to {{target, node}} times out, so {{node, node}} aborts it and accepts requests again.',
   },
@@ -55,6 +62,7 @@ export const transferRules = {
     source: 'etcd-io/raft',
     if: 'message.term is stale, or already leader, or not a voter',
     do: 'ignore',
+    row: 'ignore[s|] TimeoutNow',
     caption: {
       by: 'why',
       nonVoter: '{{node, Node}} is not a voter, so it ignores TimeoutNow from {{from, node}}.',
@@ -72,6 +80,7 @@ export const transferRules = {
     source: 'Raft thesis §3.10',
     do: 'else: start an election (E1) immediately, skipping PreVote, and mark it as a transfer',
     priority: 1,
+    row: '[starts an election|start elections]< for term {{term}}|>',
     caption:
       '{{node, Node}} receives TimeoutNow from {{from, node}} and immediately starts an election for term {{term}}.',
   },

@@ -32,6 +32,7 @@ export const commonRules = {
     else: { of: 'CR5', if: IS_NOT_OWN },
     if: OUTRANKS,
     lines: ['if x outranks id: become a relay; forward ELECTION(x)'],
+    row: 'forward[s|] <ID {{id}}|IDs>',
     caption:
       '{{node, Node}} forwards ID {{id}} to {{next, node}}, because that ID is {{better}} than its own.',
   },
@@ -41,6 +42,7 @@ export const commonRules = {
     else: { of: 'CR2', if: IS_OUTRANKED },
     if: 'i is a participant',
     lines: ['if id outranks x and i is a participant: discard x'],
+    row: 'discard[s|] <ID {{id}}|IDs>',
     caption: DISCARDS,
   },
   CR5: {
@@ -48,6 +50,7 @@ export const commonRules = {
     source: CHANG,
     if: IS_OWN,
     lines: ['if x = id: leader := i; send ELECTED(id) to successor'],
+    row: 'get[s|] [its|their] own ID and win[s|]',
     caption: WINS,
   },
   CR7: {
@@ -55,6 +58,7 @@ export const commonRules = {
     source: CHANG,
     else: { of: 'CR8', if: IS_NOT_OWN },
     lines: ['on ELECTED(x), x ≠ id: leader := x; forward the message'],
+    row: 'follow[s|] {{holder, node}}',
     caption: LEARNS,
   },
   CR8: {
@@ -62,6 +66,7 @@ export const commonRules = {
     source: CHANG,
     if: IS_OWN,
     lines: ['on ELECTED(id): the election is complete'],
+    row: 'get[s|] [its|their] announcement back',
     caption: COMPLETES,
   },
 } satisfies Rules;
@@ -79,6 +84,7 @@ export const changRobertsRules = addRecoveryRules(SENDS_ID, {
     source: CHANG,
     else: { of: 'CR4', if: 'i is not a participant' },
     lines: ['if id outranks x and i is not a participant: send ELECTION(id)'],
+    row: 'replace[s|] <ID {{id}}|IDs> with [its|their] own',
     caption:
       '{{node, Node}} replaces ID {{id}} with its own, which is {{better}}, and sends ELECTION({{own}}) to {{next, node}}.',
   },
@@ -110,6 +116,7 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
       }),
     },
     lines: ['if id outranks x and i is the leader: discard x; send ELECTED(id)'],
+    row: 'announce[s|] [itself|themselves] again',
     caption:
       '{{node, Node}} discards ID {{id}}, because its own ID is {{better}}. It is already the coordinator, so it resends ELECTED.',
   },
@@ -119,6 +126,7 @@ export const passiveRules = addRecoveryRules(SENDS_ID, {
     else: { of: 'CR5', if: IS_NOT_OWN },
     if: 'i is neither a candidate nor the leader',
     lines: ['if i is not a candidate: always forward ELECTION(x)'],
+    row: 'relay[s|] <a message|messages>',
     caption: RELAYS,
   },
   CR7,

@@ -33,6 +33,7 @@ export const highestIdRules: Rules = {
     source: CONCLAVE_SOURCE,
     if: 'i knows no leader',
     lines: ['when the restart timer expires with no leader: start an election'],
+    row: 'start[s|] <an election|elections>',
     caption: `{{node, Node}} gets no announcement in time and initiates an election. It ${SENDS_OWN_ID}`,
   },
   HI1: {
@@ -44,6 +45,7 @@ export const highestIdRules: Rules = {
     ...ON_HIGHEST_SO_FAR,
     if: withInitiator('i is the initiator'),
     lines: ['if i is the initiator: leader := x; send ELECTED(x) to successor'],
+    row: 'announce[s|] {{holder, node}}',
     caption:
       'The message returns with ID {{id}}, so its initiator, {{node, node}}, announces {{holder, node}} as the leader.',
   },
@@ -52,6 +54,7 @@ export const highestIdRules: Rules = {
     else: { of: 'HI4', if: withInitiator('i is not the initiator') },
     if: withBothIds('id outranks x'),
     lines: ['else if id outranks x: forward ELECTION(id)'],
+    row: 'replace[s|] <ID {{id}}|IDs> with [its|their] own',
     caption:
       '{{node, Node}} replaces ID {{id}} with its own {{better}} ID, {{own}}, and passes it on.',
   },
@@ -59,6 +62,7 @@ export const highestIdRules: Rules = {
     ...ON_HIGHEST_SO_FAR,
     else: { of: 'HI2', if: withBothIds('id does not outrank x') },
     lines: ['else: forward ELECTION(x)'],
+    row: 'forward[s|] <ID {{id}}|IDs>',
     caption:
       '{{node, Node}} passes ID {{id}} on unchanged. A node replaces the ID only if its own is {{better}}.',
   },
@@ -66,12 +70,14 @@ export const highestIdRules: Rules = {
     ...ON_WINNER,
     if: withInitiator('i is the initiator'),
     lines: ['if i is the initiator: the election is complete'],
+    row: 'get[s|] [its|their] announcement back',
     caption: 'The announcement returns to its initiator, {{node, node}}, and stops there.',
   },
   HI5: {
     ...ON_WINNER,
     else: { of: 'HI6', if: withInitiator('i is not the initiator') },
     lines: ['else: leader := x; forward the message'],
+    row: { true: 'learn[s|] that [it leads|they lead]', other: 'follow[s|] {{holder, node}}' },
     caption: {
       by: 'isWinner',
       true: '{{node, Node}} learns that it is the leader, and passes the announcement on.',
@@ -83,17 +89,20 @@ export const highestIdRules: Rules = {
   ...forwardingRules,
   PA3: {
     ...forwardingRules.PA3,
+    row: 'skip[s|] {{silent, node}}',
     caption:
       '{{node, Node}} gets no ACK from {{silent, node}}, so it skips that node and tries {{next, node}}.',
   },
   PA6: {
     ...forwardingRules.PA6,
     lines: ['on a message whose type, initiator and attempt i has seen: discard it'],
+    row: 'discard[s|] <a duplicate|duplicates>',
     caption:
       '{{node, Node}} has already seen this {{type}} message, started by {{origin, node}}, and discards it.',
   },
   ...createPingRules({
     lines: PING_LINES,
+    row: 'ping[s|] {{leader, node}}',
     caption:
       '{{node, Node}} sends PING to its leader, {{leader, node}}, to check that it is alive.',
   }),

@@ -42,6 +42,7 @@ export const hirschbergSinclairRules: Rules = {
     else: { of: 'HS4', if: OUTRANKS },
     if: 'hops > 1',
     lines: ['if x outranks id and hops > 1: forward the PROBE with hops - 1'],
+    row: 'forward[s|] <probe {{id}}|probes>',
     caption:
       '{{node, Node}} forwards PROBE({{id}}) to {{next, node}}, because ID {{id}} is {{better}} than its own ID, {{own}}.',
   },
@@ -49,6 +50,7 @@ export const hirschbergSinclairRules: Rules = {
     ...ON_PROBE,
     else: { of: 'HS2', if: 'hops <= 1' },
     lines: ['if x outranks id and hops = 1: send REPLY back'],
+    row: 'answer[s|] <probe {{id}}|probes>',
     caption:
       'PROBE({{id}}) reaches its hop limit at {{node, node}}. Since ID {{id}} is {{better}} than ID {{own}}, a REPLY is sent back toward {{holder, node}}.',
   },
@@ -56,18 +58,21 @@ export const hirschbergSinclairRules: Rules = {
     ...ON_PROBE,
     if: [IS_NOT_OWN, IS_OUTRANKED],
     lines: ['if id outranks x: discard x; start an election if not a participant'],
+    row: 'discard[s|] <probe {{id}}|probes>',
     caption: DISCARDS,
   },
   HS7: {
     ...ON_PROBE,
     if: [IS_OWN, 'i is a candidate'],
     lines: ['if x = id: leader := i; send ELECTED(id)'],
+    row: 'get[s|] [its|their] own probe and win[s|]',
     caption: WINS,
   },
   HS5: {
     ...ON_REPLY,
     if: IS_NOT_OWN,
     lines: ['if x ≠ id: forward the REPLY'],
+    row: 'forward[s|] <a reply|replies>',
     caption: {
       by: 'isLastHop',
       true: '{{node, Node}} forwards the REPLY to {{next, node}}, which sent the PROBE.',
@@ -86,6 +91,7 @@ export const hirschbergSinclairRules: Rules = {
       'if x = id and both directions have replied:',
       '  phase := phase + 1; send PROBE in both directions',
     ],
+    row: { true: 'probe[s|] <{{hops}} hops|farther>', other: '[has|have] one of two replies' },
     caption: {
       by: 'advances',
       true: '{{node, Node}} has received a REPLY from each direction. It doubles the distance and sends PROBE {{hops}} hops each way.',
@@ -100,6 +106,7 @@ export const hirschbergSinclairRules: Rules = {
     ...ON_REPLY,
     else: { of: 'HS6', if: withPhase('i is no longer waiting for this REPLY') },
     lines: ['if the message is from an earlier phase or election: ignore it'],
+    row: 'ignore[s|] <a message|messages>',
     caption: UNEXPECTED,
   },
   HS9: { ...commonRules.CR7, source: HIRSCHBERG, else: { of: 'HS10', if: IS_NOT_OWN } },

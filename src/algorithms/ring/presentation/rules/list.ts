@@ -19,6 +19,7 @@ export const listRules = addRecoveryRules(
       source: LIST,
       else: { of: 'LI4', if: 'i is not on the list' },
       lines: ['if i is not on the list: append i; forward the message'],
+      row: 'join[s|] the list',
       caption: {
         by: 'isNextUp',
         true: '{{node, Node}} adds itself to the list started by {{initiator, node}} and forwards ELECTION to {{next, node}}.',
@@ -37,6 +38,7 @@ export const listRules = addRecoveryRules(
         'if i is the initiator: leader := top-ranked node on the list',
         '  send COORDINATOR(i, leader, list) to successor',
       ],
+      row: 'announce[s|] {{leader, node}}',
       caption:
         'The list ({{list}}) returns to {{node, node}}, and {{leader, node}} has the {{best}} ID on it. Now {{node, node}} sends COORDINATOR to {{next, node}}.',
       getValues: (ruleStep) => ({
@@ -49,6 +51,7 @@ export const listRules = addRecoveryRules(
       source: CONCLAVE_SOURCE,
       if: [withInitiator('i is not the initiator'), 'i is on the list'],
       lines: ['if i is on the list but is not the initiator: discard the message'],
+      row: 'discard[s|] <a list|lists>',
       caption:
         '{{node, Node}} is already on the list, so the message must have skipped its initiator, {{initiator, node}}. The message is discarded.',
     },
@@ -57,6 +60,7 @@ export const listRules = addRecoveryRules(
       source: LIST,
       else: { of: 'LI6', if: withInitiator('i is not the initiator') },
       lines: ['leader := announced leader; members := list; forward the message'],
+      row: { true: 'learn[s|] that [it leads|they lead]', other: 'follow[s|] {{leader, node}}' },
       caption: {
         by: 'isWinner',
         true: '{{node, Node}} learns that it is the coordinator and forwards COORDINATOR to {{next, node}}.',
@@ -70,6 +74,7 @@ export const listRules = addRecoveryRules(
       source: LIST,
       if: withInitiator('i is the initiator'),
       lines: ['if i is the initiator: the election is complete; discard the message'],
+      row: 'get[s|] [its|their] announcement back',
       caption: COMPLETES,
     },
   },

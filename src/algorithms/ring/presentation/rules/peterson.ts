@@ -31,6 +31,7 @@ export const petersonRules: Rules = {
     ...ON_PETERSON_ELECTION,
     else: { of: 'PD6', if: withIds('x ≠ tid', 'tid') },
     lines: ['on ELECTION(x, first), x ≠ tid: ntid := x; send ELECTION(x, second)'],
+    row: 'note[s|] and forward[s|] <ID {{id}}|IDs>',
     caption:
       '{{node, Node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next, node}}.',
   },
@@ -42,6 +43,7 @@ export const petersonRules: Rules = {
       'on ELECTION(x, second), if ntid outranks both tid and x:',
       '  tid := ntid; send ELECTION(tid, first)',
     ],
+    row: 'adopt[s|] <ID {{ntid}}|new IDs>',
     caption:
       'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node, node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next, node}}.',
   },
@@ -49,6 +51,7 @@ export const petersonRules: Rules = {
     ...ON_PETERSON_ELECTION,
     else: { of: 'PD3', if: 'ntid does not outrank both tid and x' },
     lines: ['  else: become a relay'],
+    row: 'drop[s|] out',
     caption:
       'ID {{ntid}} is not {{better}} than both {{tid}} and {{id}}, so {{node, node}} drops out. From now on, it only relays messages.',
   },
@@ -56,12 +59,14 @@ export const petersonRules: Rules = {
     ...ON_PETERSON_ELECTION,
     if: createEqualsCondition('status', 'outbid'),
     lines: ['if i is a relay: forward the message'],
+    row: 'relay[s|] <a message|messages>',
     caption: RELAYS,
   },
   PD6: {
     ...ON_PETERSON_ELECTION,
     if: withIds('x = tid', 'tid'),
     lines: ['on ELECTION(x, first), x = tid: x has won; send ELECTED(x)'],
+    row: 'announce[s|] {{holder, node}}',
     caption:
       '{{node, Node}} receives its temporary ID back in ELECTION({{id}}), so {{holder, node}} has won. It sends ELECTED({{id}}) to {{next, node}}.',
   },
@@ -70,6 +75,7 @@ export const petersonRules: Rules = {
     if: 'the first message of this phase has not arrived',
     lines: ['on ELECTION(x, second) with no preceding first: ignore it'],
     // Even an unexpected message makes a non-participant join the election.
+    row: { true: 'join[s|] the election', other: 'ignore[s|] <a message|messages>' },
     caption: {
       by: 'joins',
       true: `{{node, Node}} joins the election. It ${SENDS_ID}`,
@@ -82,6 +88,7 @@ export const petersonRules: Rules = {
     source: PETERSON,
     else: { of: 'PD9', if: 'another node announced the result' },
     lines: ['on ELECTED(x) announced by another node: leader := x; forward the message'],
+    row: 'learn[s|] that {{holder, node}} won',
     caption: LEARNS,
   },
   PD9: {
@@ -89,6 +96,7 @@ export const petersonRules: Rules = {
     source: PETERSON,
     if: 'i announced the result',
     lines: ['on ELECTED(x) announced by i: the election is complete'],
+    row: 'get[s|] [its|their] announcement back',
     caption: COMPLETES,
   },
   ...pingRules,

@@ -86,6 +86,7 @@ export function createStartRules(action: string): Rules {
       else: { of: 'ST4', if: NO_INITIAL_LEADER_TEXT },
       if: 'i is an initiator',
       lines: ['on start, if i is an initiator: start an election'],
+      row: 'start[s|] <an election|elections>',
       caption: `{{node, Node}} starts up as an initiator. It ${action}`,
     },
     ST2: {
@@ -93,12 +94,14 @@ export function createStartRules(action: string): Rules {
       source: CHANG,
       else: { of: 'ST1', if: 'i is not an initiator' },
       lines: ['otherwise: wait for a message'],
+      row: 'start[s|] and wait[s|]',
       caption: '{{node, Node}} starts up. It is not an initiator, so it waits for a message.',
     },
     ST3: {
       group: START,
       source: CONCLAVE_SOURCE,
       lines: ['on restart: start an election (no state is kept)'],
+      row: 'start[s|] <an election|elections>',
       caption: `{{node, Node}} restarts and initiates an election. It ${action}`,
     },
     ST4: {
@@ -106,6 +109,7 @@ export function createStartRules(action: string): Rules {
       source: 'Scenario setup',
       if: HAS_INITIAL_LEADER_TEXT,
       lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
+      row: { true: 'start[s|] as coordinator', other: 'start[s|] as <a follower|followers>' },
       caption: {
         by: 'leads',
         true: '{{node, Node}} is already the coordinator when the run starts.',
@@ -118,6 +122,7 @@ export function createStartRules(action: string): Rules {
       source: CONCLAVE_SOURCE,
       else: { of: 'SU2', if: 'i is not a participant' },
       lines: ['when pingWait expires: start an election'],
+      row: 'start[s|] <an election|elections>',
       caption: {
         by: 'cause',
         silent: `{{node, Node}} gets no PONG from {{leader, node}} in time and initiates an election. It ${action}`,
@@ -131,6 +136,7 @@ export function createStartRules(action: string): Rules {
       source: CONCLAVE_SOURCE,
       if: 'i is a participant',
       lines: ['  unless i is already a participant'],
+      row: '[is|are] already in an election',
       caption: '{{node, Node}} is already a participant in an election.',
     },
   };
@@ -140,6 +146,7 @@ export const PING_LINES = ['every pingEvery, if i is a follower: send PING to le
 
 export const pingRules = createPingRules({
   lines: PING_LINES,
+  row: 'ping[s|] {{leader, node}}',
   caption:
     '{{node, Node}} sends PING to its coordinator, {{leader, node}}. If no PONG arrives, it will start an election.',
 });
@@ -156,6 +163,7 @@ export const forwardingRules = {
     ...FORWARDING,
     if: withUnacked('i is waiting for this ACK'),
     lines: ['on the expected ACK: cancel ackWait'],
+    row: 'get[s|] <an ACK|ACKs>',
     caption:
       '{{node, Node}} receives an ACK from {{from, node}} for {{what}}. Without the ACK, it would have skipped {{from, node}}.',
     getValues: describeAcknowledgedMessage,
@@ -164,6 +172,7 @@ export const forwardingRules = {
     ...FORWARDING,
     else: { of: 'PA5', if: 'the skipped node’s successor is not i' },
     lines: ['when ackWait expires: skip that node and resend to its successor'],
+    row: 'skip[s|] {{silent, node}}',
     caption:
       '{{node, Node}} gets no ACK from {{silent, node}} within {{ackMs, duration}} and suspects a crash. It skips {{silent, node}} and sends the message to {{next, node}}.',
     getValues: ({ params }) => ({ ackMs: (params.ackWaitUs ?? 0) / 1000 }),
@@ -172,6 +181,7 @@ export const forwardingRules = {
     ...FORWARDING,
     else: { of: 'PA2', if: withUnacked('i is not waiting for this ACK') },
     lines: ['on any other ACK: ignore it'],
+    row: 'ignore[s|] <a late ACK|late ACKs>',
     caption: '{{node, Node}} ignores an ACK from {{from, node}} that it is no longer waiting for.',
   },
   PA6: {
@@ -181,12 +191,14 @@ export const forwardingRules = {
       origin === null ? '' : `created by ${formatPseudocodeValue(origin)}`,
     ),
     lines: ['on a duplicate message: discard it'],
+    row: 'discard[s|] <a duplicate|duplicates>',
     caption: '{{node, Node}} discards a duplicate message from {{from, node}}.',
   },
   PA5: {
     ...FORWARDING,
     if: 'the skipped node’s successor is i',
     lines: ['  if every other node has been skipped: leader := i'],
+    row: 'reach[es|] no one and take[s|] over',
     caption:
       '{{node, Node}} gets no ACK from any other node. It assumes that it is alone on the ring and becomes the coordinator.',
   },
@@ -201,6 +213,7 @@ export function addRecoveryRules(action: string, own: Rules): Rules {
       source: CONCLAVE_SOURCE,
       if: 'i is a participant',
       lines: ['when the restart timer expires with no leader: start a new election'],
+      row: 'get[s|] no result and [retries|retry]',
       caption: `{{node, Node}} times out waiting for a result and initiates a new election. It ${action}`,
     },
     ...own,

@@ -1,0 +1,48 @@
+/** The rows of faults, repairs and other commands. */
+import { groupBy } from '../../lib/collections/groupBy';
+import { formatTruncatedCommaList } from '../../lib/formatNameList';
+import { getPartitionSides } from '../../lib/graphs/partitionSides';
+import {
+  capitalizeCommand,
+  describeCommandOutcome,
+  formatCommandEvent,
+} from '../../session/commands/describeCommand';
+import type { CommandRecord, RunView } from '../../session/types';
+import { getRunHistory } from '../runHistoryIndex';
+import { formatNodes } from './rowTemplate';
+
+function describePartition(run: RunView, event: number): string | undefined {
+  const facts = getRunHistory(run).factsIn(event, event + 1);
+  const links = facts.find((one) => one.fact === 'links');
+  if (links === undefined) return undefined;
+  const { sides, between } = getPartitionSides(links.groups);
+  const shared = between.length === 0 ? '' : ` (all reach ${formatNodes(run.world.ids, between)})`;
+  return `Partition: ${sides.map(formatTruncatedCommaList).join(' | ')}${shared}`;
+}
+
+function describeAlike(run: RunView, records: readonly CommandRecord[]): string {
+  const record = records[0]!;
+  const { command, outcome, index } = record;
+  if (outcome?.effect !== 'done') return formatCommandEvent(run, index);
+  const partition = command.do === 'partition' ? describePartition(run, outcome.event) : undefined;
+  if (partition !== undefined) return partition;
+  const targets = [...new Set(records.flatMap((one) => one.outcome?.targets ?? []))];
+  return capitalizeCommand(
+    describeCommandOutcome(run, record, {
+      targets,
+      formatNodes: (nodes) => formatNodes(run.world.ids, nodes),
+    }),
+  );
+}
+
+/** Commands that differ only in their nodes share a line: "n1 and n2 crash". */
+export function describeCommandRows(run: RunView, events: readonly number[]): readonly string[] {
+  const records = events.flatMap(
+    (event) => run.commands[run.trace.event(event).command ?? -1] ?? [],
+  );
+  const getKey = (record: CommandRecord): string =>
+    'node' in record.command && record.outcome?.effect === 'done'
+      ? describeCommandOutcome(run, record, { targets: [''] })
+      : String(record.index);
+  return [...groupBy(records, getKey).values()].map((alike) => describeAlike(run, alike));
+}

@@ -1,0 +1,61 @@
+/** The rows of events that no rule has a row for. A student's program has only these. */
+import type { Step, TranslatablePhrase } from '../../engine/protocol';
+import type { RunView } from '../../session/types';
+import { formatCaptionMessageName } from '../captions/captionMessageName';
+import { markAsTranslationKey } from '../phraseFormat';
+import type { PhrasePlaceholderValues } from '../phraseFormat';
+
+const MESSAGE = '<{{message}}|{{type}}>';
+const TERM = '<{{word}} {{attempt}}|a new {{word}}>';
+
+/** By the change in a generic caption's key. A change that is not listed is told by its cause. */
+const CHANGE_ROWS: { readonly [change: string]: string } = {
+  leads: 'become[s|] the leader',
+  leadsIn: 'become[s|] the leader',
+  follows: 'follow[s|] {{leader, node}}',
+  followsIn: 'follow[s|] {{leader, node}}',
+  yields: 'step[s|] down for {{leader, node}}',
+  yieldsIn: 'step[s|] down for {{leader, node}}',
+  resignsIn: 'step[s|] down',
+  entersIn: `move[s|] to ${TERM}`,
+  keepsIn: `move[s|] to ${TERM}`,
+  staysIn: `lead[s|] on in ${TERM}`,
+  forgets: '[has|have] no leader now',
+  opens: 'start[s|] <an election|elections>',
+  opensIn: '[starts an election|start elections]< for {{word}} {{attempt}}|>',
+  becomes: '[is|are] now “{{role}}”',
+};
+
+const CAUSE_ROWS: { readonly [kind in Step['event']['kind']]: string } = {
+  start: 'start[s|] up',
+  restart: '[is|are] back up',
+  deliver: `get[s|] ${MESSAGE}`,
+  drop: `miss[es|] ${MESSAGE} from {{peers}}`,
+  arrive: `[has|have] ${MESSAGE} waiting`,
+  timer: 'time[s|] out: {{timer}}',
+  written: 'finish[es|] <a disk write|disk writes>',
+  request: 'get[s|] <a request|requests>',
+  act: 'get[s|] <a command|commands>',
+  // The end of a timed pause.
+  command: 'resume[s|]',
+};
+
+export function getGeneralRow(
+  run: RunView,
+  { event, message }: Step,
+  caption: TranslatablePhrase,
+): { readonly template: string; readonly values: PhrasePlaceholderValues } {
+  const change = /:step_[^_]*_([^_]*)_/.exec(caption.key)?.[1] ?? '';
+  const timer = event.timer?.name ?? '';
+  const wait = run.algorithm.presentation.waits[timer];
+  const name = formatCaptionMessageName(run, message);
+  return {
+    template: CHANGE_ROWS[change] ?? CAUSE_ROWS[event.kind],
+    values: {
+      ...caption.values,
+      message: name,
+      type: name.replace(/(?!^)\(.*/s, ''),
+      timer: wait === undefined ? timer : markAsTranslationKey(wait.word),
+    },
+  };
+}
