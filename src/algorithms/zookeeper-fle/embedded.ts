@@ -99,7 +99,8 @@ const embeddedLayer: ProtocolLayer = {
  * leader "the ensemble leader".
  */
 function nameEnsembleLeader(text: string, key: string): string {
-  if (key.startsWith('row.')) return text.replace(/ lead(?=\[s)\S*$/, '$& the ensemble').replace(' leader', ' ensemble leader');
+  if (key.startsWith('row.'))
+    return text.replace('lead[s|]', '$& the ensemble').replace(' leader', ' ensemble leader');
   return key.startsWith('say.') ? text.replaceAll('the leader', 'the ensemble leader') : text;
 }
 

@@ -5,7 +5,7 @@ import { getPartitionSides } from '../../lib/graphs/partitionSides';
 import {
   capitalizeCommand,
   describeCommandOutcome,
-  formatCommandEvent,
+  describeCommand,
 } from '../../session/commands/describeCommand';
 import type { CommandRecord, RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
@@ -20,11 +20,30 @@ function describePartition(run: RunView, event: number): string | undefined {
   return `Partition: ${sides.map(formatTruncatedCommaList).join(' | ')}${shared}`;
 }
 
+/** Returns the event's command. The end of a timed pause is told as a command to resume. */
+export function findCommand(run: RunView, event: number): CommandRecord | undefined {
+  const record = run.commands[run.trace.event(event).command ?? -1];
+  if (record?.command.do !== 'pause' || record.outcome === null) return record;
+  const { outcome } = record;
+  // What the node handles first is too long for a row.
+  const { resumeFirst: _, ...pause } = record.command;
+  if (outcome.event === event) return { ...record, command: pause };
+  const facts = getRunHistory(run).factsIn(event, event + 1);
+  const targets = facts.flatMap((one) => (one.fact === 'resumed' ? [one.node] : []));
+  return {
+    ...record,
+    command: { atMs: 0, do: 'resume', node: [...outcome.targets] },
+    outcome: { ...outcome, event, targets, effect: targets.length > 0 ? 'done' : 'missed' },
+  };
+}
+
 function describeAlike(run: RunView, records: readonly CommandRecord[]): string {
   const record = records[0]!;
-  const { command, outcome, index } = record;
-  if (outcome?.effect !== 'done') return formatCommandEvent(run, index);
-  const partition = command.do === 'partition' ? describePartition(run, outcome.event) : undefined;
+  const { command, outcome } = record;
+  const isPartition = command.do === 'partition';
+  if (outcome?.effect !== 'done')
+    return `Skipped: ${isPartition ? 'a partition' : describeCommand(command, { scenario: run.scenario })}`;
+  const partition = isPartition ? describePartition(run, outcome.event) : undefined;
   if (partition !== undefined) return partition;
   const targets = [...new Set(records.flatMap((one) => one.outcome?.targets ?? []))];
   return capitalizeCommand(
@@ -37,9 +56,9 @@ function describeAlike(run: RunView, records: readonly CommandRecord[]): string 
 
 /** Commands that differ only in their nodes share a line: "n1 and n2 crash". */
 export function describeCommandRows(run: RunView, events: readonly number[]): readonly string[] {
-  const records = events.flatMap(
-    (event) => run.commands[run.trace.event(event).command ?? -1] ?? [],
-  );
+  const records = events
+    .filter((event) => run.trace.kind(event) === 'command')
+    .flatMap((event) => findCommand(run, event) ?? []);
   const getKey = (record: CommandRecord): string =>
     'node' in record.command && record.outcome?.effect === 'done'
       ? describeCommandOutcome(run, record, { targets: [''] })

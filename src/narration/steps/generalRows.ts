@@ -26,9 +26,13 @@ const CHANGE_ROWS: { readonly [change: string]: string } = {
   becomes: '[is|are] now “{{role}}”',
 };
 
-const CAUSE_ROWS: { readonly [kind in Step['event']['kind']]: string } = {
+/** By the cause in a generic caption's key, or by the event's kind. */
+const CAUSE_ROWS: { readonly [cause: string]: string } = {
   start: 'start[s|] up',
-  restart: '[is|are] back up',
+  // The command's row has already said that the node restarts.
+  restart: 'recover[s|] from disk',
+  restartUnsaved: 'start[s|] with no saved state',
+  restartWiped: 'start[s|] with an empty disk',
   deliver: `get[s|] ${MESSAGE}`,
   drop: `miss[es|] ${MESSAGE} from {{peers}}`,
   arrive: `[has|have] ${MESSAGE} waiting`,
@@ -36,8 +40,6 @@ const CAUSE_ROWS: { readonly [kind in Step['event']['kind']]: string } = {
   written: 'finish[es|] <a disk write|disk writes>',
   request: 'get[s|] <a request|requests>',
   act: 'get[s|] <a command|commands>',
-  // The end of a timed pause.
-  command: 'resume[s|]',
 };
 
 export function getGeneralRow(
@@ -45,12 +47,12 @@ export function getGeneralRow(
   { event, message }: Step,
   caption: TranslatablePhrase,
 ): { readonly template: string; readonly values: PhrasePlaceholderValues } {
-  const change = /:step_[^_]*_([^_]*)_/.exec(caption.key)?.[1] ?? '';
+  const [, cause = '', change = ''] = /:step_([^_]*)_([^_]*)_/.exec(caption.key) ?? [];
   const timer = event.timer?.name ?? '';
   const wait = run.algorithm.presentation.waits[timer];
   const name = formatCaptionMessageName(run, message);
   return {
-    template: CHANGE_ROWS[change] ?? CAUSE_ROWS[event.kind],
+    template: CHANGE_ROWS[change] ?? CAUSE_ROWS[cause] ?? CAUSE_ROWS[event.kind] ?? '',
     values: {
       ...caption.values,
       message: name,

@@ -16,8 +16,12 @@ import { findRowTemplate } from './rowClause';
 import { describeRow, formatRow } from './rowText';
 import { listSteps } from './stepList';
 
-const algorithms = await Promise.all(algorithmRegistry.map(async ({ load }) => (await load()).algorithm));
-const workloads = await Promise.all(workloadRegistry.map(async ({ load }) => (await load()).workload));
+const algorithms = await Promise.all(
+  algorithmRegistry.map(async ({ load }) => (await load()).algorithm),
+);
+const workloads = await Promise.all(
+  workloadRegistry.map(async ({ load }) => (await load()).workload),
+);
 const buggy = await Promise.all(
   algorithms.map(async (one) => (await loadBugs(one.id)).map((bug) => bug.inject(one))),
 );
@@ -33,7 +37,11 @@ const allTexts = [
 const captions = allTexts.flatMap((texts) =>
   Object.entries(texts)
     .filter(([key]) => /(?:^|\.)say\./.test(key))
-    .map(([key, caption]) => ({ key, caption, row: findRowTemplate(texts, key.replace(/_(?:one|other)$/, '')) })),
+    .map(([key, caption]) => ({
+      key,
+      caption,
+      row: findRowTemplate(texts, key.replace(/_(?:one|other)$/, '')),
+    })),
 );
 
 describe('row templates', () => {
@@ -61,6 +69,21 @@ describe('row templates', () => {
   });
 });
 
+it('a What if? switch that changes what a node does has its own row', () => {
+  const unchanged = algorithms.flatMap((algorithm, index) =>
+    buggy[index]!.flatMap((mutant) => {
+      const correct = listTexts(algorithm);
+      const hasOwnRow = listTexts(mutant).some((texts, variant) =>
+        mutant.bug?.captionKeys.some(
+          (key) => findRowTemplate(texts, key) !== findRowTemplate(correct[variant]!, key),
+        ),
+      );
+      return hasOwnRow || mutant.bug?.captionKeys.length === 0 ? [] : [mutant.bug?.id];
+    }),
+  );
+  expect(unchanged).toEqual([]);
+});
+
 const MAX_EVENTS = 250;
 
 async function listBrokenRows(document: object): Promise<readonly string[]> {
@@ -71,7 +94,9 @@ async function listBrokenRows(document: object): Promise<readonly string[]> {
   expect(steps.length).toBeGreaterThan(0);
   return steps
     .map((step) => formatRow(describeRow(run, step)))
-    .filter((row) => /^$|[{[<\u0001]|undefined|null|NaN| {2}| [,:;]|(?:for|from|:)(?:;|$)/.test(row));
+    .filter((row) =>
+      /^$|[{[<\u0001]|undefined|null|NaN| {2}| [,:;]|(?:for|from|:)(?:;|$)/.test(row),
+    );
 }
 
 describe('the rows of random runs are complete', { tags: ['full'] }, async () => {

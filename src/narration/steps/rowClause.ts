@@ -1,13 +1,13 @@
 /** Says in a few words what one event's node does, as its rule's `row` has it. */
 import type { NodeId, Texts } from '../../engine/protocol';
-import { PLACEHOLDER } from '../../lib/textFormats';
 import type { RunView } from '../../session/types';
 import { describeEvent } from '../captions/stepCaptions';
 import { translateValues } from '../phraseFormat';
 import type { PhrasePlaceholderValues } from '../phraseFormat';
+import { findCommand } from './commandRows';
 import { createEventCache } from './eventCache';
 import { getGeneralRow } from './generalRows';
-import { isNodePlaceholder } from './rowTemplate';
+import { getLineKey } from './rowTemplate';
 
 export interface RowClause {
   /** Null for a command, which `describeCommandRows` puts into words. */
@@ -34,26 +34,35 @@ export function findRowTemplate(texts: Texts, captionKey: string): string | unde
 }
 
 function readRowClause(run: RunView, event: number): RowClause {
-  const { command, actor, message } = run.trace.event(event);
-  if (command !== null)
-    return { node: null, template: '', values: {}, kind: run.commands[command]?.command.do ?? '' };
+  const { kind, actor, message } = run.trace.event(event);
+  if (kind === 'command')
+    return {
+      node: null,
+      template: '',
+      values: {},
+      kind: findCommand(run, event)?.command.do ?? '',
+    };
   const step = run.step(event);
   const { en } = run.algorithm.presentation.texts;
   const caption = describeEvent(run, event);
   const own = findRowTemplate(en, caption.key);
   const row = own === undefined ? getGeneralRow(run, step, caption) : { ...caption, template: own };
-  const values: PhrasePlaceholderValues = {
+  const values: { [name: string]: string | number } = {
     ...translateValues(row.values, (key) => en[key] ?? key),
     peers: step.from ?? '',
   };
+  // Numbered, so that rules that say the same of `leader` and of `from` are alike.
+  let nodes = 0;
+  const template = row.template.replaceAll(/\{\{(\w+), node}}/g, (_, name: string) => {
+    values[`node${++nodes}`] = values[name] ?? '';
+    return `{{node${nodes}, node}}`;
+  });
   const receiver = message === null ? undefined : run.trace.sent(message).to;
   return {
-    node: receiver ?? step.node ?? actor ?? String(values['node']),
-    template: row.template,
+    node: receiver ?? step.node ?? actor,
+    template,
     values,
-    kind: row.template.replaceAll(PLACEHOLDER, (all, name: string, format?: string) =>
-      isNodePlaceholder(name, format) ? '{{}}' : String(values[name] ?? all),
-    ),
+    kind: getLineKey(template, values, true),
   };
 }
 

@@ -19,7 +19,7 @@ const INFLECTION = /\[([^|\]]*)\|([^\]]*)]/g;
 const DETAIL = /<([^|>]*)\|([^>]*)>/g;
 const DETAIL_OR_PLACEHOLDER = new RegExp(`${DETAIL.source}|${PLACEHOLDER.source}`, 'g');
 
-export const isNodePlaceholder = (name: string, format?: string): boolean =>
+const isNodePlaceholder = (name: string, format?: string): boolean =>
   format === 'node' || name === 'peers';
 
 /** Names `nodes` in the order of `ids`, or counts them. */
@@ -40,11 +40,9 @@ export function getLineKey(
   values: PhrasePlaceholderValues,
   hasDetails: boolean,
 ): string {
-  return template
-    .replaceAll(DETAIL, hasDetails ? '$1' : '$2')
-    .replaceAll(PLACEHOLDER, (_, name: string, format?: string) =>
-      isNodePlaceholder(name, format) ? '{{}}' : String(values[name]),
-    );
+  const shown = template.replaceAll(DETAIL, hasDetails ? '$1' : '$2').matchAll(PLACEHOLDER);
+  const others = [...shown].filter(([, name, format]) => !isNodePlaceholder(name!, format));
+  return JSON.stringify([template, ...others.map(([, name]) => values[name!])]);
 }
 
 /** Returns the text for one node's events, or null if they differ in a value that is not a node. */
@@ -53,6 +51,7 @@ function fillForNode(
   text: string,
   actions: readonly Action[],
   self: NodeId | null,
+  pronoun: string,
 ): string | null {
   let isCommon = true;
   const filled = text.replaceAll(PLACEHOLDER, (all, name: string, format?: string) => {
@@ -62,7 +61,7 @@ function fillForNode(
       isCommon &&= distinct.length === 1;
       return list[0]!;
     }
-    if (distinct.length === 1) return list[0] === self ? 'itself' : formatNode(list[0]);
+    if (distinct.length === 1) return list[0] === self ? pronoun : formatNode(list[0]);
     if (name === 'peers') return formatNodes(ids, distinct);
     // "follows n3 and n4" would claim two leaders.
     return distinct.length > 2
@@ -84,8 +83,10 @@ export function fillRowTemplate(
   const byNode = [...groupBy(actions, ({ node }) => node).values()];
   const isPlural = byNode.length > 1;
   const self = isPlural ? null : actions[0]!.node;
+  // "votes for itself", but "learns that it is chosen".
+  const pronoun = template.includes('that {{') ? 'it' : 'itself';
   const fillForAll = (text: string): string | null => {
-    const texts = byNode.map((own) => fillForNode(ids, text, own, self));
+    const texts = byNode.map((own) => fillForNode(ids, text, own, self, pronoun));
     return texts.every((one) => one === texts[0]) ? texts[0]! : null;
   };
   let each = '';

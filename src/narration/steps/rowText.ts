@@ -28,7 +28,7 @@ const split = (line: Line, getKey: (clause: Line[number]) => string): readonly L
 
 /** Splits a line until its details are true of each node: "n3 votes for n1", "n4 votes for n2". */
 function splitByDetails(run: RunView, line: Line): readonly Line[] {
-  const actions = split(line, (one) => `${one.node} ${getLineKey(one.template, one.values, true)}`);
+  const actions = split(line, (one) => `${one.node} ${one.kind}`);
   const getText = (own: Line): string => {
     const { template } = own[0]!;
     // Without a node, no name becomes "itself". Without placeholders, only the count would differ.

@@ -179,7 +179,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source: 'Scenario setup',
     if: HAS_INITIAL_LEADER_TEXT,
     lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
-    row: { true: 'start[s|] as coordinator', other: 'start[s|] as <a follower|followers>' },
+    row: { true: 'start[s|] as coordinator', other: 'start[s|] as [a follower|followers]' },
     caption: {
       by: 'leads',
       true: '{{node, Node}} is already the coordinator when the run starts.',
@@ -201,8 +201,8 @@ export const rules: TypedRuleTable<State, Params> = {
     ...DETECT,
     lines: ['when pingWait expires: start an election'],
     row: {
-      'silent.wins': 'suspect[s|] the leader, take[s|] over',
-      'suspects.wins': 'suspect[s|] the leader, take[s|] over',
+      'silent.wins': 'suspect[s|] the leader and take[s|] over',
+      'suspects.wins': 'suspect[s|] the leader and take[s|] over',
       'leaderless.asks': 'start[s|] <an election|elections>',
       leaderless: 'take[s|] over as the highest ID',
       'self.asks': 'step[s|] down for an election',

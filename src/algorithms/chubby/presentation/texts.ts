@@ -74,14 +74,19 @@ export const texts: Texts = {
   'why.released': 'it released the lock',
 
   // Captions for messages that cause no state change.
+  'row.quiet.word.RENEW_ACK': 'get[s|] <a promise|promises>',
   'quiet.word.RENEW_ACK':
     '{{node, Node}} receives RENEW_ACK from {{from, node}}, which promises not to elect a different master during the lease.',
+  'row.quiet.word.WRITE_ACK': 'get[s|] <an acknowledgment|acknowledgments>',
   'quiet.word.WRITE_ACK':
     '{{node, Node}} receives WRITE_ACK from {{from, node}}, which has stored the session and lock state.',
+  'row.quiet.word.CONTENTS_SET.yes': '[is|are] named in the lock file',
   'quiet.word.CONTENTS_SET.yes':
     '{{node, Node}} learns from {{from, node}} that its name was written to the lock file, which identifies the primary.',
+  'row.quiet.word.LOCK.no': '[is|are] denied the lock',
   'quiet.word.LOCK.no':
     '{{node, Node}} learns from {{from, node}} that the lock is not available yet.',
+  'row.quiet.word.VOTE.yes': 'ignore[s|] <a late vote|late votes>',
   'quiet.word.VOTE.yes': '{{node, Node}} no longer needs the vote from {{from, node}}.',
 
   'column.sequencer': 'Sequencer',

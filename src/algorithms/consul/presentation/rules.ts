@@ -42,7 +42,7 @@ const serverRules = {
     group: 'On server start',
     source: SERVER,
     do: 'load the log from disk; start Raft',
-    row: { restart: '[is|are] back up', other: 'start[s|] up' },
+    row: { restart: 'recover[s|] from disk', other: 'start[s|] up' },
     caption: {
       by: 'call',
       start: '{{node, Node}} starts with an empty log.',
@@ -317,7 +317,10 @@ const clientRules = {
     ...onRead,
     if: 'another session holds the lock',
     do: 'send Query{modifyIndex}',
-    row: { true: 'wait[s|] out [its|their] old session', other: 'follow[s|] {{holder, node}}' },
+    row: {
+      true: 'wait[s|] out [its|their] old session',
+      other: 'wait[s|] behind {{holder, node}}',
+    },
     caption: {
       by: 'own',
       true: '{{node, Node}} learns that its previous session still holds the lock, so it waits for that session to expire.',

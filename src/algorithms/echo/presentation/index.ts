@@ -55,6 +55,7 @@ export const presentation: PresentationOptions<State, Params> = {
     'column.parent': 'Parent',
     'elected.default': 'its wave completed',
     toWin: 'An initiator wins when all its neighbors have answered its wave.',
+    'row.quiet.wait.initiate': '[is|are] already in a wave',
     'quiet.wait.initiate':
       '{{node, Node}} is already in a wave, so it cannot start one of its own.',
     'round.starts_one': 'starts a wave',

@@ -243,7 +243,7 @@ const clientRules = {
     group: 'On Leader{rev}',
     source: ELECTION,
     do: 'follow the owner of the key with the lowest createRev',
-    row: 'follow[s|] {{owner, node}}',
+    row: 'learn[s|] that {{owner, node}} is first',
     caption: {
       by: 'told',
       true: '{{node, Node}} learns that {{owner, node}} is first in the queue.',

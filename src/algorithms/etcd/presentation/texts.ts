@@ -18,8 +18,10 @@ export const texts: Texts = {
   'word.ResignReply.no': 'Already gone',
   'word.Leader': 'Leader is',
   'word.Leader.none': 'No leader',
+  'row.quiet.word.Watch': 'set[s|] <a watch|watches>',
   'quiet.word.Watch':
     '{{node, Node}} will notify {{from, node}} when the key ahead of it in the queue is deleted.',
+  'row.quiet.wait.expiry': 'find[s|] no expired lease',
   'quiet.wait.expiry': '{{node, Node}} checks for newly expired leases and finds none.',
 
   'why.behind': 'another candidate is ahead of it in the queue',

@@ -40,6 +40,7 @@ export const presentation: PresentationOptions<State, Params> = {
     'column.rounds': 'Rounds completed',
     'elected.default': 'it saw no higher ID in any round',
     toWin: 'After the last round, a node that has seen no ID above its own becomes the leader.',
+    'row.quiet.wait.round': '[has|have] no round to end',
     'quiet.wait.round': '{{node, Node}} has no round timer running, so nothing happens.',
     'round.starts_one': 'sends its ID to its neighbors',
     'round.starts_other': 'send their IDs to their neighbors',

@@ -23,7 +23,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...START,
     else: { of: 'FR1', if: 'this node is not an initiator' },
     do: 'else: become passive',
-    row: 'start[s|] as <a relay|relays>',
+    row: 'start[s|] as [a relay|relays]',
     caption: '{{node, Node}} is not an initiator, so it only forwards messages.',
   },
   FR3: {

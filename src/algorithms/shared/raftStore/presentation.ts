@@ -33,6 +33,7 @@ export function listNodeVariables(
 
 export const storeTexts: Texts = {
   ...storePanelTexts,
+  'row.quiet.word.NotLeader': '[is|are] turned away',
   'quiet.word.NotLeader':
     '{{node, Node}}’s request was rejected because {{from, node}} was not the Raft leader.',
   'quiet.word.NotLeader.alone':

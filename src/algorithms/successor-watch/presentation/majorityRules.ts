@@ -34,11 +34,11 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       '  without a majority, retry after the reply timeout',
     ],
     row: {
-      leaderSilent: 'suspect[s|] {{target, node}} and run[s|]',
-      noneLeft: 'suspect[s|] {{target, node}} and run[s|]',
-      unconfirmed: 'step[s|] down and run[s|] again',
-      laterEpoch: 'step[s|] down and run[s|] again',
-      retry: 'run[s|] again< in epoch {{epoch}}|>',
+      leaderSilent: 'suspect[s|] {{target, node}} and run[s|] for leader',
+      noneLeft: 'suspect[s|] {{target, node}} and run[s|] for leader',
+      unconfirmed: 'step[s|] down and [tries|try] again',
+      laterEpoch: 'step[s|] down and [tries|try] again',
+      retry: '[tries|try] again< in epoch {{epoch}}|>',
       other: 'run[s|] for leader',
     },
     caption: {

@@ -136,7 +136,7 @@ export const rules: TypedRuleTable<WatchState, Params> = {
     row: {
       highest: 'take[s|] over as the highest ID',
       stays: 'stay[s|] leader',
-      other: 'suspect[s|] {{target, node}}, take[s|] over',
+      other: 'suspect[s|] {{target, node}} and take[s|] over',
     },
     caption: {
       by: 'why',

@@ -49,6 +49,7 @@ export const presentation: PresentationOptions<State, Params> = {
     'column.parent': 'Parent',
     'elected.default': 'it has the highest ID in the tree',
     toWin: 'The highest ID wins, whichever nodes start the election.',
+    'row.quiet.wait.initiate': '[is|are] already awake',
     'quiet.wait.initiate': '{{node, Node}} is already awake, so it cannot start the election.',
     'round.starts_one': 'sends WAKEUP',
     'round.starts_other': 'send WAKEUP',

@@ -68,6 +68,7 @@ export const presentation: PresentationOptions<State, Params> = {
     'column.best': 'Best node',
     'elected.default': 'no node has a higher capacity',
     toWin: 'The node with the highest capacity wins, whichever node is the source.',
+    'row.quiet.wait.initiate': '[is|are] already in an election',
     'quiet.wait.initiate': '{{node, Node}} is already in an election, so it cannot start its own.',
     'round.starts_one': 'starts an election',
     'round.starts_other': 'start their own elections',

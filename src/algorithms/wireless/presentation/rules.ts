@@ -120,7 +120,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source,
     if: 'no ACK is missing',
     do: ['leader := best', 'send LEADER(best) to the children'],
-    row: 'announce[s|] {{best, node}} as best',
+    row: 'pick[s|] {{best, node}}<: capacity {{capacity}}|>',
     caption:
       '{{node, Node}} has all its ACKs, so it knows that the best node in the network is {{best, node}}, with capacity {{capacity}}. It announces {{best, node}} as the leader.',
     getValues: ({ after: { best, bestCapacity } }) => ({ best, capacity: bestCapacity }),

@@ -53,7 +53,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     row: {
       looking: 'vote[s|] for [itself|themselves]',
       leading: 'start[s|] as leader',
-      other: 'start[s|] as <a follower|followers>',
+      other: 'start[s|] as [a follower|followers]',
     },
     caption: {
       by: 'as',
@@ -171,7 +171,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       'if n.round = round and n.vote > vote (epoch, zxid, ID):',
       '  vote := n.vote; broadcast vote',
     ],
-    row: 'switch[es|] to {{choice, node}}',
+    row: 'switch[es|] [its|their] vote to {{choice, node}}',
     caption:
       '{{from, Node}} sends a better vote, so {{node, node}} now votes for {{choice, node}}. Votes are ranked by epoch, then zxid, then server ID.',
   },

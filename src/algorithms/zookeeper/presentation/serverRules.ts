@@ -83,7 +83,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     group: 'On server restart',
     source: SERVER,
     do: 'load the state from disk; start as usual',
-    row: '[is|are] back up',
+    row: 'recover[s|] from disk',
     caption: {
       by: 'servers',
       one: '{{node, Node}} restarts and accepts client connections. Every session timeout is reset.',

@@ -12,7 +12,9 @@ export const texts: Texts = {
   'word.ExistsReply.yes': 'Watching',
   'word.ExistsReply.no': 'Already gone',
 
+  'row.quiet.wait.tick': 'find[s|] no expired session',
   'quiet.wait.tick': '{{node, Node}} checks for expired sessions and finds none.',
+  'row.quiet.wait.touch': '[has|have] nothing to report',
   'quiet.wait.touch': '{{node, Node}} has no session activity to report to the ensemble leader.',
 
   'attempt.transaction': 'transaction',

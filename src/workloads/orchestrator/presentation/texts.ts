@@ -10,8 +10,10 @@ export const texts: Texts = {
   'orchestrator.word.Order': 'Command',
   'orchestrator.word.Switch': 'Forwarded command',
 
+  'row.quiet.orchestrator.word.CheckReply': 'hear[s|] from {{peers}}',
   'quiet.orchestrator.word.CheckReply':
     '{{node, Node}} receives {{from, node}}’s reply to a health check.',
+  'row.quiet.orchestrator.wait.checkWait': 'look[s|] for missing replies',
   'quiet.orchestrator.wait.checkWait': '{{node, Node}} checks for missing health check replies.',
 
   'orchestrator.count.faulty': 'faulty',

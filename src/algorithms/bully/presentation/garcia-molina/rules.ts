@@ -131,7 +131,7 @@ export const rules: TypedRuleTable<State, Params> = {
     source: 'Scenario setup',
     if: HAS_INITIAL_LEADER_TEXT,
     lines: ['if the scenario sets an initial leader: c := leader; s := NORMAL'],
-    row: { true: 'start[s|] as coordinator', other: 'start[s|] as <a follower|followers>' },
+    row: { true: 'start[s|] as coordinator', other: 'start[s|] as [a follower|followers]' },
     caption: {
       by: 'leads',
       true: '{{node, Node}} is already the coordinator when the run starts.',
@@ -160,7 +160,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...ELECTION,
     if: [IS_EXPECTED, expectStage('higher')],
     lines: ['on reply: return (that node takes over)'],
-    row: 'leave[s|] the election to {{peers}}',
+    row: 'leave[s|] the election to <{{peers}}|higher nodes>',
     caption:
       '{{from, Node}} replies and has a higher ID, so {{node, node}} leaves the election to {{from, node}}.',
   },

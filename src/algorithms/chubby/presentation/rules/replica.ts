@@ -186,7 +186,7 @@ export const replicaRules: RuleTable = {
       'if no majority has promisedBallot <= my ballot:',
       '  writes cannot commit, so start a new election',
     ],
-    row: 'cannot commit, and run[s|] again',
+    row: 'cannot commit and ask[s|] for votes',
     caption:
       '{{node, Node}} cannot commit writes because too many replicas have promised a higher ballot. It starts a new election.',
   },

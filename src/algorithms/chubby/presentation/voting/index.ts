@@ -31,9 +31,12 @@ const texts = {
   'card.notElected': 'not elected',
   'card.notRenewed': 'not renewed',
   'column.promisedTo': 'Promised to',
+  'row.quiet.word.RENEW': '[does|do] not promise {{peers}}',
   'quiet.word.RENEW': IGNORES_RENEW,
   'quiet.word.RENEW.first': IGNORES_RENEW,
+  'row.quiet.word.WRITE_ACK': 'get[s|] <an acknowledgment|acknowledgments>',
   'quiet.word.WRITE_ACK': '{{node, Node}} learns that {{from, node}} has stored its epoch number.',
+  'row.quiet.word.WRITE_ACK.own': 'store[s|] the epoch',
   'quiet.word.WRITE_ACK.own':
     '{{node, Node}} has stored its epoch number on its own disk. A majority must store it.',
 };

@@ -121,7 +121,7 @@ export const rules = {
     source: 'scenario',
     lines: ['if the scenario names a holder: start as if all had just accepted it'],
     if: 'the scenario names a holder',
-    row: { true: 'start[s|] with the lease', other: 'start[s|] as <a follower|followers>' },
+    row: { true: 'start[s|] with the lease', other: 'start[s|] as [a follower|followers]' },
     caption: {
       by: 'isHolder',
       true: 'The run starts with {{node, node}} already holding the lease.',
@@ -430,7 +430,10 @@ export const rules = {
     source: HINTS,
     lines: ['when the hint expires: holder := none; if i is a proposer, start a round'],
     if: 'a holder is known',
-    row: { true: 'suspect[s|] {{owner, node}} and run[s|]', other: 'suspect[s|] {{owner, node}}' },
+    row: {
+      true: 'suspect[s|] {{owner, node}} and bid[s|] for the lease',
+      other: 'suspect[s|] {{owner, node}}',
+    },
     caption: {
       by: 'startsRound',
       true: '{{node, Node}} has not heard from the leaseholder {{owner, node}} in time, so it sends Prepare to all acceptors.',

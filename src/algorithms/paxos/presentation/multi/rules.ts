@@ -88,7 +88,7 @@ export const rules = {
     group: START,
     source: 'scenario',
     do: 'if the scenario specifies logs, promises or a leader: start with them',
-    row: { leader: 'start[s|] as leader', other: 'start[s|] as <a follower|followers>' },
+    row: { leader: 'start[s|] as leader', other: 'start[s|] as [a follower|followers]' },
     caption: {
       by: 'role',
       none: '{{node, Node}} starts with the log that the scenario specifies.',

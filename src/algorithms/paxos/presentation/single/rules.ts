@@ -50,7 +50,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     lines: ['on start, otherwise: act only as acceptor and learner'],
     else: { of: 'ST1', if: 'i is not a proposer' },
-    row: 'start[s|] as <an acceptor|acceptors>',
+    row: 'start[s|] as [an acceptor|acceptors]',
     caption:
       '{{node, Node}} starts. It is not a proposer, so it acts only as an acceptor and a learner.',
   },
@@ -85,7 +85,7 @@ export const rules = {
     source: 'scenario',
     lines: ['if the scenario names a leader: start with it already chosen'],
     if: 'the scenario names a leader',
-    row: { true: 'start[s|] as leader', other: 'start[s|] as <a follower|followers>' },
+    row: { true: 'start[s|] as leader', other: 'start[s|] as [a follower|followers]' },
     caption: {
       by: 'isChosen',
       true: 'The run starts with {{node, node}} already chosen as the leader.',

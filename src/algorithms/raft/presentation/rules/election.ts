@@ -39,7 +39,7 @@ const startupRules = {
       'become follower in term 0',
       'start the election timer with a random timeout in [min, max]',
     ],
-    row: 'start[s|] as <a follower|followers>',
+    row: 'start[s|] as [a follower|followers]',
     caption: '{{node, Node}} starts as a follower and waits to hear from a leader.',
   },
   ST2: {
@@ -50,7 +50,7 @@ const startupRules = {
       '  log := the specified log; currentTerm := the specified term, or the highest in any log',
       '  the leader sends AppendEntries to all other servers, which follow it',
     ],
-    row: { self: 'start[s|] as leader', other: 'start[s|] as <a follower|followers>' },
+    row: { self: 'start[s|] as leader', other: 'start[s|] as [a follower|followers]' },
     caption: {
       by: 'leader',
       self: '{{node, Node}} starts as the leader of term {{term}}.',
@@ -178,7 +178,7 @@ const candidacyRules = {
       '  reset the election timer to a random timeout in [min, max]',
     ],
     row: {
-      early: 'time[s|] out early',
+      early: '[starts an election|start elections] early',
       other: '[starts an election|start elections]< for term {{term}}|>',
     },
     caption: {

@@ -192,7 +192,7 @@ export const membershipRules = {
     source: 'etcd-io/raft; Raft thesis §4.2.2',
     if: 'not a voter in the latest configuration, and not needed to commit it',
     do: 'wait for a message from a leader',
-    row: 'may not run: not a voter',
+    row: 'keep[s|] waiting: not a voter',
     caption:
       '{{node, Node}} is not a voter, so it does not start an election. It waits for a leader to contact it.',
   },

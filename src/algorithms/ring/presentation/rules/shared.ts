@@ -109,7 +109,7 @@ export function createStartRules(action: string): Rules {
       source: 'Scenario setup',
       if: HAS_INITIAL_LEADER_TEXT,
       lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
-      row: { true: 'start[s|] as coordinator', other: 'start[s|] as <a follower|followers>' },
+      row: { true: 'start[s|] as coordinator', other: 'start[s|] as [a follower|followers]' },
       caption: {
         by: 'leads',
         true: '{{node, Node}} is already the coordinator when the run starts.',
