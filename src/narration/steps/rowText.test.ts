@@ -47,6 +47,7 @@ describe('a line', () => {
     ['forward[s|] <ID {{id}}|IDs>', ['3:7', '5:7'], 'forward ID 7'],
     ['forward[s|] <ID {{id}}|IDs>', ['3:7', '5:8'], 'forward IDs'],
     ['follow[s|] {{leader, node}}', ['n1:n4', 'n1:n3'], 'follows n4, then n3'],
+    ['get[s|] <{{id}}|IDs>', ['n1:[a|b] <c|d> {{peers}} $&'], 'gets [a|b] <c|d> {{peers}} $&'],
     ['learn[s|] that {{leader, node}} won', ['n1:n1'], 'learns that it won'],
   ])('%s, for %j: %s', (template, actions, text) => {
     expect(fill(template, ...actions)).toBe(text);
@@ -121,18 +122,25 @@ it('keeps a large cluster’s rows to three lines', { tags: ['full'] }, async ()
   expect(rows.map(formatRow)).toContain('n21 is elected leader');
 });
 
-it('tells a program’s events by what changes, and leaves its names as they are', async () => {
+it('tells a program’s events by what changes', async () => {
   const run = await runProgram(
     `export default {
       init: () => ({ leader: null }),
-      onStart(state, node) { if (node.id === 3) node.setTimer('[a|b]', 10); },
+      onStart(state, node) { if (node.id === 3) node.setTimer('greet', 10); },
       onTimer: {
-        '[a|b]'(state, node) { node.broadcast({ type: '<{{peers}}|x>' }); node.setTimer('win', 50); },
-        win(state, node) { state.leader = node.id; node.broadcast({ type: 'WON' }); },
+        greet(state, node) { node.broadcast('PING', {}); node.setTimer('win', 50); },
+        win(state, node) { state.leader = node.id; node.broadcast('WON', {}); },
       },
-      onMessage: { '<{{peers}}|x>'() {}, WON(state, node, message, from) { state.leader = from; } },
+      onMessage: { PING() {}, WON(state, node, message, from) { state.leader = from; } },
     };`,
     { network: { delayMs: 5 } },
   );
-  expect(listRows(run)).toEqual([]);
+  expect(listRows(run, true).slice(3)).toEqual([
+    'n3 times out: greet timer',
+    'n1 gets PING',
+    'n2 gets PING',
+    'n3 becomes the leader',
+    'n1 follows n3',
+    'n2 follows n3',
+  ]);
 });
