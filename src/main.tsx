@@ -15,6 +15,7 @@ import './styles/leaderBar.css';
 import './ui/app/layout/narrow.css';
 import './ui/app/layout/phone.css';
 import './ui/app/layout/landscape.css';
+import './ui/app/layout/stepsLayout.css';
 import { StrictMode } from 'react';
 import { createRoot } from 'react-dom/client';
 import { narrationTexts } from './narration/narrationTexts';

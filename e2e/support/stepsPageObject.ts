@@ -16,7 +16,8 @@ export class StepsPage {
   readonly scroller: Locator;
   readonly diagram: Locator;
   readonly arrows: Locator;
-  readonly lostArrows: Locator;
+  /** The names of the messages in a presentation. */
+  readonly legend: Locator;
   readonly card: Locator;
   readonly filterButton: Locator;
   readonly search: Locator;
@@ -36,7 +37,7 @@ export class StepsPage {
     this.scroller = this.body.locator('.steps__scroller');
     this.diagram = this.body.locator('.steps__diagram');
     this.arrows = this.diagram.locator('.seq__arrow');
-    this.lostArrows = this.diagram.locator('.seq--lost');
+    this.legend = this.body.locator('.steps__legend');
     this.card = this.body.locator('.steps__card');
     this.filterButton = this.button('Filter');
     this.search = this.body.getByRole('searchbox', { name: 'Search steps' });

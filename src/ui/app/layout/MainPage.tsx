@@ -1,4 +1,5 @@
 /** The top bar, the current page and the open dialog. Each section has its own error boundary. */
+import { CircleQuestionMark } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -343,8 +344,23 @@ function CaptionAndActions(): ReactNode {
         <SectionBoundary name="next">
           <NextStepPrompt end={caption.end} />
         </SectionBoundary>
+        <LegendButton />
       </div>
     </>
+  );
+}
+
+/** Stands in for the legend beside Steps. */
+function LegendButton(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <Button
+      className="page__legend"
+      icon={CircleQuestionMark}
+      onPress={() => pageStore.setState({ dialog: 'legend' })}
+    >
+      {t('legend.region')}
+    </Button>
   );
 }
 

@@ -1,5 +1,5 @@
 /** The toolbar of Simulate. What a narrow page hides is in the top bar's More options menu. */
-import { ArrowLeft, ChevronDown } from 'lucide-react';
+import { ArrowLeft, ChevronDown, Ellipsis } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -43,11 +43,19 @@ export function RunToolbar(): ReactNode {
       <span className="title-row__gap" />
       <BackToLessonButton />
       <div className="title-row__wide">
-        {renderButton('whatIf')}
-        <MenuButton menu="analyze" label={t('title.analyze')}>
-          {t('title.analyze')}
-          <ChevronDown size={16} aria-hidden />
-        </MenuButton>
+        <div className="title-row__tools">
+          {renderButton('whatIf')}
+          <MenuButton menu="analyze" label={t('title.analyze')}>
+            {t('title.analyze')}
+            <ChevronDown size={16} aria-hidden />
+          </MenuButton>
+        </div>
+        <MenuButton
+          menu="more"
+          className="title-row__more"
+          label={t('title.more')}
+          icon={Ellipsis}
+        />
         <hr aria-hidden />
         {renderButton('present')}
         <ActionButton action="share" variant="outlined" showLabel expanded={dialog === 'share'} />

@@ -14,6 +14,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MenuSection, Submenu } from '../../components/Menu';
+import { isStepsOpen } from '../../state/actions/stepsActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { isRunHidden, useComparison } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -43,6 +44,7 @@ export function MoreMenuItems(): ReactNode {
 
 function RunItems(): ReactNode {
   const { t } = useTranslation();
+  const app = useApp();
   const isCompared = useComparison() !== null;
   return (
     <MenuSection label={t('menus.run')}>
@@ -60,7 +62,7 @@ function RunItems(): ReactNode {
           <FaultMenuItems />
         </Submenu>
       ) : (
-        <PageActionMenuItem action="steps" />
+        !isStepsOpen(app) && <PageActionMenuItem action="steps" />
       )}
       <Submenu label={t('pace.group')} icon={Gauge}>
         <SpeedMenuItems />

@@ -11,6 +11,7 @@ import { findStepAt } from '../../../narration/steps/stepList';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import { FaultEditor, listOwnCommands } from './FaultEditor';
+import { MessageLegend } from './MessageLegend';
 import { RowDiagram } from './RowDiagram';
 import { getRowKey } from './rowWindow';
 import { StepRows } from './StepRows';
@@ -24,6 +25,7 @@ interface StepFigureProps {
   readonly until: number;
   readonly focusEvent: number | null;
   readonly picked: number | null;
+  readonly isPresented: boolean;
   readonly onOpenMessage: (sent: number, anchor: Element) => void;
 }
 
@@ -47,6 +49,7 @@ export function StepFigure({
   until,
   focusEvent,
   picked,
+  isPresented,
   onOpenMessage,
 }: StepFigureProps): ReactNode {
   const { t } = useTranslation();
@@ -123,6 +126,7 @@ export function StepFigure({
           {t('steps.follow')}
         </Button>
       )}
+      {isPresented && <MessageLegend rows={rows} sent={shown.sent} />}
       {layout?.onlyNode && (
         <p className="steps__crowded">{t('steps.crowded', { node: layout.onlyNode })}</p>
       )}

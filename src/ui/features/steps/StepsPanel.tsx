@@ -106,6 +106,7 @@ export function StepsPanel(): ReactNode {
         <StepFigure
           until={until}
           focusEvent={event}
+          isPresented={isPresented}
           picked={message?.sent ?? null}
           onOpenMessage={openMessage}
         />
