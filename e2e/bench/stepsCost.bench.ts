@@ -4,6 +4,8 @@
  */
 import type { Page } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
+import { pressRepeatedly } from '../support/gestures';
+import { clearFocus } from '../support/keyboardFocus';
 import { createOneHourRunLink, HOUR_MS, seekToEndOfHour } from '../support/oneHourRunHelpers';
 import { expect, PAUSED, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
@@ -22,7 +24,7 @@ const MAX_OPENING_RATIO = 2;
 /** In simulated milliseconds per second. */
 const PACE = 50;
 /** The rounds of each phase. The first election warms up, and the leader crashes after the heartbeats. */
-const ROUNDS = { warmUp: 2, heartbeats: 2, election: 2 };
+const ROUNDS = { warmUp: 4, heartbeats: 2, election: 3 };
 const ROUND_MS = (PACE * MEASURED_FRAMES) / 60;
 const MAX_DRIFT_US = 3000;
 const REOPENINGS = 5;
@@ -50,6 +52,8 @@ for (const nodes of [5, 50]) {
     const overview = await browser.newPage();
     await openWithTab(overview, link, 'Overview');
     await openWithTab(steps, link, 'Steps');
+    const rows = steps.getByRole('listbox', { name: 'Steps' });
+    await expect(rows, 'the first election is over').toContainText('is elected');
     for (const phase of ['heartbeats', 'election'] as const) {
       let [overviewMs, stepsMs] = [0, 0];
       // The pages take turns, so that other load on the machine affects both.
@@ -64,7 +68,8 @@ for (const nodes of [5, 50]) {
       reportResult(`${name}, Steps`, stepsMs, 'ms');
       reportResult(`${name}, to Overview`, stepsMs / overviewMs, '', MAX_FRAME_RATIO);
     }
-    await expect(steps.getByRole('listbox', { name: 'Steps' })).toContainText(/crashes.*elected/s);
+    // Times after a fault begin with a plus sign.
+    await expect(rows, 'an election followed the crash').toContainText(/\+\d+\sms.*votes? for/s);
     await overview.close();
   });
 }
@@ -83,8 +88,8 @@ async function measureOpening(page: Page, untilMs: number) {
   await conclave.open(await createOneHourRunLink(untilMs));
   // Loading and compiling the tab's code costs the same for any run, and would hide the difference.
   await conclave.openPanel('Steps');
-  await conclave.leaderBar.focus();
-  for (let press = 0; press < 3; press++) await page.keyboard.press('n');
+  await clearFocus(page);
+  await pressRepeatedly(page, 'ArrowRight', 3);
   await expect(page.locator('[data-steps] .seq')).toBeAttached();
   await conclave.openPanel('Overview');
   await seekToEndOfHour(conclave, untilMs);
