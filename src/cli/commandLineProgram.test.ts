@@ -120,10 +120,13 @@ describe('picture and events', () => {
     expect(await countLines('steps', '--all')).toBe(await countLines('ndjson'));
   });
 
-  it('draws steps beyond a highlight, to the end of its election', async () => {
-    const { out } = await runInMemory(['picture', 'ring/leader-crashes', '--what', 'steps'], FILES);
-    expect(out).toMatch(/>Node 32 is the leader/);
-  });
+  it.each(['ring/leader-crashes', 'successor-watch/leader-crash', 'chubby/voting-master-crash'])(
+    'draws the steps of %s beyond its highlight, and says who won and why',
+    async (id) => {
+      const { out } = await runInMemory(['picture', id, '--what', 'steps'], FILES);
+      expect(out).toMatch(/>(Node |n)\d+ is the (leader|master)[^<]* because /);
+    },
+  );
 
   it('draws the steps of a range, and says if they are too many', async () => {
     const steps = ['picture', 'raft.json', '--what', 'steps'];

@@ -5,7 +5,10 @@ import { LANE_HEADS_HEIGHT, layoutLaneHeads } from '../../drawing/steps/layoutLa
 import { layoutStepDiagram } from '../../drawing/steps/layoutStepDiagram';
 import { groupSentByStep, listStepMessages } from '../../drawing/steps/stepMessages';
 import type { StepMessage } from '../../drawing/steps/stepMessages';
-import { explainLeadershipStatus } from '../../narration/cluster-status/explainLeadershipStatus';
+import {
+  explainLeadershipStatus,
+  explainSoleLeader,
+} from '../../narration/cluster-status/explainLeadershipStatus';
 import { describeRow, formatRow } from '../../narration/steps/rowText';
 import { findBand, insertBands } from '../../narration/steps/stepRows';
 import { LaneHeads, StepDiagram } from '../../render/steps/StepDiagram';
@@ -168,7 +171,7 @@ export function drawSteps(
   const { name = '', program } = run.scenario;
   const algorithmName = program === undefined ? getEntryOf(run.scenario).name : '';
   const events = steps.flatMap((step) => step.events);
-  // The status can be explained only at the playhead.
+  // The status can be explained only at the playhead. Why the leader won comes before other news.
   const hasOutcome = steps.length > 0 && end.event === run.playhead.event;
   const figure = {
     ...selection,
@@ -176,7 +179,9 @@ export function drawSteps(
     formatter,
     messages: listStepMessages(run, events),
     title: [algorithmName, name].filter(Boolean).join(': '),
-    outcome: hasOutcome ? formatter.say(explainLeadershipStatus(run)) : '',
+    outcome: hasOutcome
+      ? formatter.say(explainSoleLeader(run) ?? explainLeadershipStatus(run))
+      : '',
   };
   const pictureWidth = getLanesWidth(run) + TEXTS_WIDTH;
   const { width, height, drawn } = isSlide

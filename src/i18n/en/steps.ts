@@ -12,6 +12,7 @@ export const stepsTexts = {
   'steps.unfold': 'Show these events',
   'steps.fold': 'Hide these events',
   'steps.sends': 'Sends',
+  'steps.rejected': '(rejected)',
   'steps.backToRows': 'Back to the steps',
   'steps.filter': 'Filter',
   'steps.search': 'Search steps',

@@ -50,7 +50,7 @@ export function describeInitialLeader(
  * Explains why the sole, undisputed leader leads. Returns null if there is something more important
  * to report.
  */
-function explainSoleLeader(run: RunView): TranslatablePhrase | null {
+export function explainSoleLeader(run: RunView): TranslatablePhrase | null {
   const { world } = run;
   const node = findWorkingLeader(run);
   // During a network partition it is more important to report which nodes the leader cannot reach.

@@ -1,5 +1,6 @@
 /** The name of a row's messages, after a sample of their arrows. */
 import type { ReactNode } from 'react';
+import { useTranslation } from 'react-i18next';
 import type { SentGroup } from '../../../drawing/steps/stepMessages';
 import { MessageSample, getMessageSampleWidth } from '../../../render/steps/StepDiagram';
 import './sentName.css';
@@ -13,6 +14,7 @@ export function SentName({
   readonly group: SentGroup;
   readonly children?: ReactNode;
 }): ReactNode {
+  const { t } = useTranslation();
   const { name, count, color, shape } = group;
   const width = getMessageSampleWidth(group);
   return (
@@ -25,7 +27,7 @@ export function SentName({
         <MessageSample group={group} />
       </svg>
       <b>{name}</b>
-      {shape === 'refusal' && <span className="visually-hidden"> (refused)</span>}
+      {shape === 'refusal' && <span className="visually-hidden"> {t('steps.rejected')}</span>}
       {count > 1 && `\u00a0×\u00a0${count}`} {children}
     </span>
   );
