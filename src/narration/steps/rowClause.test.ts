@@ -95,7 +95,7 @@ async function listBrokenRows(document: object): Promise<readonly string[]> {
   return steps
     .map((step) => formatRow(describeRow(run, step)))
     .filter((row) =>
-      /^$|[{[<\u0001]|undefined|null|NaN| {2}| [,:;]|(?:for|from|:)(?:;|$)/.test(row),
+      /^$|[{[<\p{Cc}]|undefined|null|NaN| {2}| [,:;]|(?:for|from|:)(?:;|$)/u.test(row),
     );
 }
 

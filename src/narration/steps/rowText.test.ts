@@ -1,3 +1,4 @@
+/** The wording of rows: true of every node named, and short. */
 import { describe, expect, it } from 'vitest';
 import { runProgram } from '../../programs/testing/runProgram';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
