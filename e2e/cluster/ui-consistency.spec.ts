@@ -15,7 +15,10 @@ import { OverviewPanel } from '../support/panelPageObjects';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { StepsPage } from '../support/stepsPageObject';
 import type { InjectedSnapshotError } from '../support/truth/injectSnapshotErrors';
-import { injectGeneralSnapshotErrors } from '../support/truth/injectSnapshotErrors';
+import {
+  injectGeneralSnapshotErrors,
+  injectReversedArrows,
+} from '../support/truth/injectSnapshotErrors';
 import {
   createSnapshotsWithWrongLeaders,
   createSnapshotsWithWrongVotes,
@@ -202,7 +205,10 @@ const INJECTION_CASES: { readonly [what: string]: InjectionCase } = {
     scenario: SPLIT_VOTE,
     when: ({ us, flights }) =>
       flights().some(({ message, sentUs }) => sentUs === us && message['granted'] === false),
-    inject: createSnapshotsWithWrongVotes,
+    inject: (snapshot) => [
+      ...createSnapshotsWithWrongVotes(snapshot),
+      injectReversedArrows(snapshot),
+    ],
   },
   'ids on a ring': {
     scenario: { v: 2, algorithm: 'ring', nodes: 5, seed: '3', view: { messages: 'all' } },

@@ -74,7 +74,7 @@ test(
     await expect(number).toHaveValue('');
 
     // Neither the run nor a shortcut shows the answer.
-    for (const key of ['End', 'i', 'f']) await next.press(key);
+    for (const key of ['End', 'Shift+S', 'f']) await next.press(key);
     for (const hidden of [conclave.stage, conclave.leaderBar, conclave.details])
       await expect(hidden).toBeHidden();
     await number.fill('twelve');

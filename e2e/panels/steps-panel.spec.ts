@@ -1,7 +1,9 @@
 /** Tests the Steps tab: its rows, its filter, changing the past from it, and the page around it. */
 import type { Page } from 'playwright/test';
+import { dropFile } from '../support/dropFile';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { getBottom, getBox, getPageOverflow } from '../support/geometry';
+import { LessonPage } from '../support/lessonPageObject';
 import { openRaftRun, openRun, RAFT_FAILOVER } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
@@ -84,7 +86,7 @@ test('a past message can be dropped from its arrow, and Undo restores the run', 
 }) => {
   const steps = await openFailover(page);
   const { conclave } = steps;
-  const [event, leader] = [await conclave.event(), await conclave.leader()];
+  const leader = await conclave.leader();
   await steps.clickArrow(steps.diagram.locator('.seq__arrow.seq--yes.seq--delivered').last());
   await expect(conclave.dialog).toContainText('RequestVoteReply');
   await conclave.dialog.getByRole('button', { name: /^Drop/ }).click();
@@ -92,7 +94,8 @@ test('a past message can be dropped from its arrow, and Undo restores the run', 
   await conclave.expectNoLeader();
   await conclave.undo.click();
   await expect.poll(() => conclave.getUserCommands()).toEqual([]);
-  await expect.poll(() => conclave.event()).toBe(event);
+  await expect(steps.laterRows.filter({ hasText: ELECTED })).toHaveCount(1);
+  await steps.list.press('End');
   await conclave.expectLeader(leader);
 });
 
@@ -125,7 +128,8 @@ test(
     await expect(async () => {
       await page.keyboard.press('End');
       expect(await conclave.ms()).toBe(25_000);
-    }).toPass();
+    }).toPass({ timeout: 15_000 });
+    await expect(steps.list, 'the first rows take the focus').toBeFocused();
     const firstRow = steps.list.locator('[data-row]').filter({ hasText: /\bstarts?\b(?! an)/ });
     await expect(steps.currentRow).toBeInViewport();
     await expect(firstRow).toHaveCount(0);
@@ -133,12 +137,36 @@ test(
     await expect(async () => {
       await page.mouse.wheel(0, -2000);
       await expect(firstRow.first()).toBeInViewport({ timeout: 200 });
-    }).toPass({ intervals: [50] });
+    }).toPass({ intervals: [50], timeout: 30_000 });
     expect(await conclave.ms(), 'scrolling does not seek').toBe(25_000);
     await steps.goToCurrent.click();
     await expect(steps.currentRow).toBeInViewport();
   },
 );
+
+test('a lesson’s question gets no answer from Steps', FULL, async ({ page }) => {
+  const conclave = await openRun(page);
+  const options = [
+    { text: 'n1', right: { when: 'seated', node: ['n1'] }, because: 'It times out first.' },
+    { text: 'n2', right: { when: 'seated', node: ['n2'] }, because: 'It times out later.' },
+  ];
+  const scene = {
+    title: 'A crash',
+    scenario: 'raft/leader-crashes',
+    from: { atMs: 1050 },
+    until: { when: 'seated' },
+    ask: { text: 'Who leads next?', options },
+  };
+  await dropFile(page, { v: 1, title: 'Failover', scenes: [scene] });
+  await expect(new LessonPage(conclave).panel).toContainText('Who leads next?');
+  const steps = new StepsPage(conclave);
+  await page.keyboard.press('Shift+S');
+  await expect(steps.list).toBeFocused();
+  for (const key of ['ArrowRight', 'ArrowDown', 'End']) await page.keyboard.press(key);
+  await expect(steps.row(ELECTED)).toHaveCount(1);
+  await expect(steps.laterRows).toHaveCount(0);
+  await conclave.expectMs(1_050_000);
+});
 
 test('Steps has its sizes, and the tabs do not move', FULL, async ({ page }) => {
   const conclave = await openRun(

@@ -114,12 +114,6 @@ export function injectGeneralSnapshotErrors(
     inject('steps', 'no message has arrived', {
       steps: { ...steps, arrows: steps.arrows.map((one) => ({ ...one, passesPlayhead: true })) },
     }),
-    inject('steps', 'each arrow the other way around', {
-      steps: {
-        ...steps,
-        arrows: steps.arrows.map((one) => ({ ...one, fromX: one.toX, toX: one.fromX })),
-      },
-    }),
     inject('panel', 'a variable of the state before', {
       panel: { ...panel, rows: panel.rows.map(({ name }) => ({ name, value: '17' })) },
     }),
@@ -158,4 +152,15 @@ export function injectGeneralSnapshotErrors(
 
 function findUnmentionedNode(text: string, nodes: PageSnapshot['nodes']): string {
   return nodes.find(({ id }) => !new RegExp(`\\b${id}\\b`).test(text))?.id ?? '';
+}
+
+/** The snapshot must show Steps, with the arrow of a message in flight. */
+export function injectReversedArrows(painted: PageSnapshot): InjectedSnapshotError {
+  const { heads, arrows } = painted.steps!;
+  const reversed = arrows.map((one) => ({ ...one, fromX: one.toX, toX: one.fromX }));
+  return {
+    by: 'steps',
+    lie: 'each arrow the other way around',
+    painted: { ...painted, steps: { heads, arrows: reversed } },
+  };
 }

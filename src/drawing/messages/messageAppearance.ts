@@ -1,6 +1,6 @@
 /**
  * Looks up and caches how each message is drawn. The narration module decides which messages are
- * routine, so that the cluster view, playback speed and event list agree.
+ * routine, so that the cluster view, playback speed and Steps agree.
  */
 import type { AnyMessage, MessageStyle } from '../../engine/protocol';
 import type { InFlightMessage, RunView } from '../../session/types';

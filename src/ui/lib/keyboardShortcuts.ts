@@ -103,7 +103,7 @@ export function shouldIgnoreShortcut(press: KeyPress): boolean {
   // Steps scrolls only up and down, and its rows follow the playhead.
   if (/^Arrow(Left|Right)/.test(press.key) && press.isFocusWithin('[data-steps]'))
     return press.isFocusWithin(ARROW_NAVIGATION_SELECTOR);
-  if (press.isFocusWithin('[data-keeps-shortcuts]')) return false;
+  if (press.isFocusWithin('[data-keeps-shortcuts], [data-steps]:focus')) return false;
   const isNavigationKey = /^(Arrow|Page|Home|End)/.test(press.key);
   return (
     isNavigationKey &&

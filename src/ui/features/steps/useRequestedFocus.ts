@@ -9,11 +9,12 @@ export function useRequestedFocus(): RefObject<HTMLDivElement | null> {
   const { steps } = useApp().stores;
   const root = useRef<HTMLDivElement>(null);
   const isRequested = useStore(steps, (state) => state.isFocusRequested);
+  // Runs after every render, so that the first rows take the focus over from the root.
   useEffect(() => {
-    if (!isRequested) return;
+    if (!isRequested && document.activeElement !== root.current) return;
     const rows = root.current?.querySelector<HTMLElement>('[role=listbox]');
     (rows ?? root.current)?.focus({ preventScroll: true });
-    steps.setState({ isFocusRequested: false });
-  }, [isRequested, steps]);
+    if (isRequested) steps.setState({ isFocusRequested: false });
+  });
   return root;
 }
