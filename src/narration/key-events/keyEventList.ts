@@ -98,11 +98,6 @@ export class KeyEventList {
     return this.marked.find((keyEvent) => keyEvent.until > events) ?? null;
   }
 
-  /** Returns the last key event that was complete before `events` events had been processed. */
-  previous(events: number): KeyEvent | null {
-    return this.marked.findLast((keyEvent) => keyEvent.until < events) ?? null;
-  }
-
   /** Returns the first key event after `events` events in which a leader is established. */
   nextLeaderEstablished(events: number): KeyEvent | null {
     const period = this.run.leadershipPeriods.find((one) => one.fromEvent >= events);

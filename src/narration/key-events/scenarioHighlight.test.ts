@@ -18,6 +18,7 @@ import { findHighlightEvent } from '../../session/goals/findHighlightEvent';
 import type { Session } from '../../session/types';
 import type { KeyEvent } from './keyEvent';
 import { getKeyEvents, scenarioHighlightHooks, HIGHLIGHT_PHRASE_KEY } from './keyEventList';
+import { findMilestoneAfter, findMilestoneBefore } from '../steps/milestones';
 import { getPlaybackCaption } from '../captions/playbackCaption';
 import { enableScenarioHighlights } from './scenarioHighlight';
 import { getCurrentCaption, formatCaptionText } from '../captions/currentCaption';
@@ -58,14 +59,6 @@ function playToHighlight(session: Session): number {
     session.computeTo(Math.min(endUs, session.frontier.us + 200_000), Infinity);
   }
   return findHighlightEvent(session);
-}
-
-/** Returns the playhead position after each move to the next or previous key event. */
-function collectStops(first: number, step: (events: number) => KeyEvent | null): readonly number[] {
-  const places: number[] = [];
-  for (let keyEvent = step(first); keyEvent !== null; keyEvent = step(keyEvent.until))
-    places.push(keyEvent.until);
-  return places;
 }
 
 // The drawn state of the cluster, against which a caption's statements are checked.
@@ -243,12 +236,9 @@ describe('highlights of library scenarios', () => {
     session.computeTo(us + FOLLOW_UP_US, Infinity);
     expect(findFalseClaimsWhileShown(session, keyEvent!, text)).toEqual([]);
 
-    const keyEvents = getKeyEvents(session);
     expect(scenarioHighlightHooks.getPhrase?.(session, until)).toEqual(phrase);
-    expect(collectStops(0, (events) => keyEvents.next(events))).toContain(until);
-    expect(
-      collectStops(session.trace.length + 1, (events) => keyEvents.previous(events)),
-    ).toContain(until);
+    expect(findMilestoneAfter(session, until - 1)).toBe(until);
+    expect(findMilestoneBefore(session, until + 1)).toBe(until);
   });
 });
 
