@@ -68,7 +68,7 @@ test('names a stale leader, reports split brain and shows the highlight', async 
 
   await openMoment(
     conclave,
-    await findFirstMatchingMoment(SPLIT_BRAIN, ({ us }) => us > 3_500_000),
+    await findFirstMatchingMoment(SPLIT_BRAIN, ({ us }) => us > 4_500_000),
   );
   await expect(text).toContainText(
     'Split brain: n3 and n5 are both leaders. They are connected, but each follower pings only its own leader.',
@@ -110,6 +110,8 @@ test('explains a stuck or ended run, and offers a remedy', FULL, async ({ page }
   for (const { scenario, fromUs, says, remedy } of STUCK_RUNS) {
     await test.step(remedy, async () => {
       await openMoment(conclave, await findFirstMatchingMoment(scenario, ({ us }) => us >= fromUs));
+      // A step tells its own news, so move to a time between steps.
+      await conclave.leaderBar.press('ArrowRight');
       await expect(caption.text).toContainText(says);
       await caption.remedy(remedy).click();
       await expect(caption.remedy(remedy)).toHaveCount(0);

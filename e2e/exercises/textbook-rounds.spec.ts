@@ -59,5 +59,5 @@ test('Page Down skips to the leader of a ring election', FULL, async ({ page }) 
   await page.keyboard.press('PageDown');
   await conclave.expectLeader('28');
   await page.keyboard.press('PageUp');
-  await conclave.expectMs(0);
+  await conclave.expectNoLeader();
 });

@@ -75,10 +75,9 @@ export function getCurrentCaption(
     if (step === null || status.phrase.values?.['untilMs'] !== undefined) return status;
   }
   if (step === null) {
-    const phrase = describeEvent(run, event - 1);
     // A routine event, such as a heartbeat, matters less than conflicting leaders.
-    const hasConflict = describeLeaderConflict(run, event) !== null;
-    return hasConflict ? { ...describeStatus(run), more: phrase, us } : { ...alone, phrase };
+    if (describeLeaderConflict(run, event) !== null) return { ...describeStatus(run), us };
+    return { ...alone, phrase: describeEvent(run, event - 1) };
   }
   const caption = describeRunStep(run, step);
   return { ...caption, more: down ?? caption.more ?? describeCrashedNewLeader(run, event - 1) };
