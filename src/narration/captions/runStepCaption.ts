@@ -3,7 +3,7 @@ import type { Micros, TranslatablePhrase } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import type { KeyEvent } from '../key-events/keyEvent';
 import { createNarrationPhrase } from '../phraseFormat';
-import { summarizeWithRoundClauses } from '../rounds/roundSummary';
+import { endsWithReason, summarizeWithRoundClauses } from '../rounds/roundSummary';
 import { iterateNews } from '../steps/news';
 import { describeRow, formatRow } from '../steps/rowText';
 import type { RunStep } from '../steps/stepList';
@@ -55,7 +55,10 @@ export function describeRunStep(run: RunView, { events, first, until, us }: RunS
   };
 }
 
-/** Summarizes a merged step like a round, or else like its row. */
+/**
+ * Summarizes a merged step like a round, or else like its row. If that gives no reason, the first
+ * step of its kind is told through its example.
+ */
 export function summarizeStep(
   run: RunView,
   { events, example }: MergedEvents,
@@ -65,19 +68,17 @@ export function summarizeStep(
   const { trace } = run;
   const formatEvents = (some: readonly number[]): string =>
     formatRow(describeRow(run, { events: some }));
-  const preferFull = (full: string): string =>
-    full.length <= maxLength ? full : `${formatEvents(events)}.`;
+  const findFitting = (...texts: string[]): string | undefined =>
+    texts.find(({ length }) => length <= maxLength);
+  const row = `${formatEvents(events)}.`;
   if (trace.kind(events[0]!) === 'command')
-    return preferFull(events.map((event) => say(describeEvent(run, event))).join(' '));
-  const others = events.filter(
-    (event) => example === null || trace.actorOf(event) !== trace.actorOf(example),
-  );
-  // One node handles several messages, of which the example matters.
-  if (others.length === 0) return say(describeEvent(run, example!));
-  const summary = summarizeWithRoundClauses(run, events, say, maxLength);
-  if (summary !== null || example === null) return summary ?? `${formatEvents(events)}.`;
-  // A row is too short to give a reason.
+    return findFitting(events.map((event) => say(describeEvent(run, event))).join(' ')) ?? row;
+  const summary = summarizeWithRoundClauses(run, events, say, maxLength) ?? row;
+  if (example === null || endsWithReason(summary)) return summary;
   const sentence = say(describeEvent(run, example));
+  const others = events.filter((event) => trace.actorOf(event) !== trace.actorOf(example));
+  if (others.length === 0) return sentence;
   const rest = formatEvents(others).replaceAll(/\bNode/g, 'node');
-  return preferFull(`${sentence} ${say(createNarrationPhrase('stepAlso', { rest }))}`);
+  const also = say(createNarrationPhrase('stepAlso', { rest }));
+  return findFitting(`${sentence} ${also}`, `${row} ${sentence}`) ?? summary;
 }

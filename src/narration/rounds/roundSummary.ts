@@ -225,6 +225,8 @@ function describeOmitted(
 
 const FINAL_REASON = /, (?:because|whose) [^,]*$/;
 
+export const endsWithReason = (summary: string): boolean => FINAL_REASON.test(summary);
+
 /** Joins what the nodes do into one sentence. Nodes that do not fit are only counted. */
 function formatNodeActions(
   run: RunView,

@@ -115,7 +115,9 @@ it('stops once for a step that several nodes take at the same time', async () =>
     commands,
     untilMs: 15,
   });
-  expect(listStops(run).filter(({ us }) => us === 10_000)).toHaveLength(1);
+  const translate = createTestTranslator(run.algorithm.presentation.texts.en);
+  const sentences = listStops(run).map(({ caption }) => formatPhrase(caption.phrase, translate));
+  expect(sentences.filter((one) => one.includes('discards'))).toHaveLength(1);
 });
 
 it('stops when Raft commits an entry', async () => {

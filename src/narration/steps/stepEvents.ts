@@ -43,9 +43,9 @@ function findNews(run: RunView, from: number, by: 1 | -1, last: number): number 
 }
 
 function isStepEvent(run: RunView, event: number, isNews: boolean): boolean {
+  if (isHeadline(run, event)) return true;
   const kind = run.trace.kind(event);
-  if (kind === 'drop' || kind === 'arrive')
-    return isNews && (isHeadline(run, event) || isViolation(run, event));
+  if (kind === 'drop' || kind === 'arrive') return isNews && isViolation(run, event);
   if (kind === 'command') return !isToldByItsEffect(run, event);
   return isNews || !isUnused(run, event);
 }

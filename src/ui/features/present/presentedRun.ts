@@ -72,9 +72,12 @@ function describeLastingState(run: RunView, stopUs: Micros): PresentedCaption | 
     return undefined;
   // These captions already say who leads, and why.
   const headline = scenarioHighlightHooks.getPhrase?.(run, event) ?? describeInitialLeader(run);
-  if (headline !== null || (event > 0 && changesLeadership(run, event - 1))) return undefined;
-  const { phrase, brief = phrase } = describeStatus(run);
-  return { phrase: brief };
+  if (headline !== null) return undefined;
+  const { phrase, brief } = describeStatus(run);
+  if (brief !== undefined) return { phrase: brief };
+  const actor = run.world.ids[run.trace.actorOf(event - 1)];
+  const leads = actor !== undefined && run.world.node(actor).belief.leader === actor;
+  return leads && changesLeadership(run, event - 1) ? undefined : { phrase };
 }
 
 /** What happens a second time is still a stop, so its caption says that it is a repeat. */
