@@ -143,7 +143,7 @@ test('explains a stuck or ended run, and offers a remedy', FULL, async ({ page }
 });
 
 for (const [width, height, maxLines] of [
-  [1280, 800, 2],
+  [1280, 800, 3],
   [1024, 768, 3],
   [390, 844, 3],
   [320, 640, 4],

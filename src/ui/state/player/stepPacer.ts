@@ -123,7 +123,8 @@ export class StepPacer {
     const { session, advanceTo } = this.ports;
     const { captions } = this;
     captions.freeze();
-    if (captions.unreadMs <= 0) return false;
+    // A lesson or a class waits only at the steps themselves.
+    if (captions.unreadMs <= 0 || this.audience !== 'user') return false;
     const us = session.trace.timeUs(first) - 1;
     if (session.playhead.us < us && !advanceTo(us, eventsMax)) return true;
     this.wait(captions.unreadMs);
