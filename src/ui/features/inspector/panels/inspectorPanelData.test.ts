@@ -11,7 +11,8 @@ import type { Scenario } from '../../../../scenario/types';
 import { createSession } from '../../../../session/createSession';
 import { predictTimerRules } from '../../../../session/predictTimerRules';
 import type { Session } from '../../../../session/types';
-import { findEventCause } from '../../steps/card/findEventCause';
+import { listAppliedRuleIds } from '../../rules/appliedRules';
+import { findEventCause } from '../../step-card/findEventCause';
 import { buildPropertyResultSections } from './groupPropertyResults';
 import { predictNextEvent } from '../node/predictNextEvent';
 import {
@@ -153,7 +154,7 @@ describe('next event prediction', () => {
       if (next.what === 'timer') {
         timers += 1;
         const rules = predictTimerRules(run, run.world.node(actor), next.timer);
-        expect(rules[0]).toBe(getAppliedRuleIds(run.step(event))[0]);
+        expect(rules[0]).toBe(listAppliedRuleIds(run.step(event))[0]);
       } else messages += 1;
     }
     expect(Math.min(timers, messages)).toBeGreaterThan(3);
@@ -267,7 +268,7 @@ it('attributes a rule ID that Peterson’s ring and payments share to the layer 
   const seen = new Set<string>();
   for (let event = 0; event < session.playhead.event && seen.size < 2; event++) {
     const step = session.step(event);
-    if (!getAppliedRuleIds(step).includes('PD1')) continue;
+    if (!listAppliedRuleIds(step).includes('PD1')) continue;
     const actor = session.world.node(step.node!).candidate ? 'candidate' : 'database';
     seen.add(`${actor}: ${twins.map((rule) => rule.belongsTo?.(step)).join()}`);
   }

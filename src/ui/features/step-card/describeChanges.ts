@@ -1,11 +1,11 @@
 /** Lists what an event changed at its node: the Overview's columns, the log, and the timers that it set. */
-import type { LayerState, Micros, NodeId, ServerLog, Step } from '../../../../engine/protocol';
-import { groupBy } from '../../../../lib/collections/groupBy';
-import { getRunHistory } from '../../../../narration/runHistoryIndex';
-import type { RunView } from '../../../../session/types';
-import { NO_VALUE_TEXT } from '../../inspector/node/formatStateValue';
-import { diffVariables, getChangedVariables } from '../../inspector/node/variableDiff';
-import { chooseVariables } from '../../inspector/overview/buildOverviewNodeTables';
+import type { LayerState, Micros, NodeId, ServerLog, Step } from '../../../engine/protocol';
+import { groupBy } from '../../../lib/collections/groupBy';
+import { getRunHistory } from '../../../narration/runHistoryIndex';
+import type { RunView } from '../../../session/types';
+import { NO_VALUE_TEXT } from '../inspector/node/formatStateValue';
+import { diffVariables, getChangedVariables } from '../inspector/node/variableDiff';
+import { chooseVariables } from '../inspector/overview/buildOverviewNodeTables';
 
 export interface ValueChange {
   readonly what:

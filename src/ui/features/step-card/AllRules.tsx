@@ -2,24 +2,21 @@
 import type { ReactNode } from 'react';
 import { memo, useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { Step } from '../../../../engine/protocol';
-import { stepCardTexts } from '../../../../i18n/en/stepCard';
-import {
-  getAlgorithmI18nNamespace,
-  registerUiTranslations,
-} from '../../../../i18n/initTranslations';
-import { groupBy } from '../../../../lib/collections/groupBy';
-import { useApp } from '../../../state/context/appContext';
-import { GlossaryText } from '../../glossary/GlossaryText';
-import { PlainRuleText } from '../../rules/AppliedRule';
+import type { Step } from '../../../engine/protocol';
+import { stepCardTexts } from '../../../i18n/en/stepCard';
+import { getAlgorithmI18nNamespace, registerUiTranslations } from '../../../i18n/initTranslations';
+import { groupBy } from '../../../lib/collections/groupBy';
+import { useApp } from '../../state/context/appContext';
+import { GlossaryText } from '../glossary/GlossaryText';
+import { PlainRuleText } from '../rules/AppliedRule';
 import {
   explainRule,
   isPlainRuleChanged,
   listAppliedRuleIds,
   listPlainRules,
   listPseudocode,
-} from '../../rules/appliedRules';
-import { PseudocodeRule } from '../../rules/PseudocodeRule';
+} from '../rules/appliedRules';
+import { PseudocodeRule } from '../rules/PseudocodeRule';
 import { useRunRevision } from './useRunRevision';
 import './allRules.css';
 

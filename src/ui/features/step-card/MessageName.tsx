@@ -3,7 +3,7 @@ import { Check, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { MenuItem, MenuPopover } from '../../../components/Menu';
+import { MenuItem, MenuPopover } from '../../components/Menu';
 import type { CardMessage } from './buildCard';
 
 export type MessageOpener = (sent: number, anchor: Element) => void;

@@ -1,17 +1,17 @@
 /** Compares the card with the engine, and checks which rule it chooses. */
 import { describe, expect, it } from 'vitest';
-import type { NodeView, Step } from '../../../../engine/protocol';
-import { findPlainRules } from '../../../../lessons/plainRules';
-import { groupBy } from '../../../../lib/collections/groupBy';
-import { listSeeds } from '../../../../lib/testing/testDepth';
+import type { NodeView, Step } from '../../../engine/protocol';
+import { findPlainRules } from '../../../lessons/plainRules';
+import { groupBy } from '../../../lib/collections/groupBy';
+import { listSeeds } from '../../../lib/testing/testDepth';
 import {
   loadAllAlgorithmVariants,
   openScenarioDocument,
-} from '../../../../session/testing/runScenarioDocument';
-import type { Session } from '../../../../session/types';
-import { buildNodeTables } from '../../inspector/overview/buildOverviewNodeTables';
-import { listAppliedRuleIds, listPseudocode } from '../../rules/appliedRules';
-import { listDecisions } from '../../rules/decisions';
+} from '../../../session/testing/runScenarioDocument';
+import type { Session } from '../../../session/types';
+import { buildNodeTables } from '../inspector/overview/buildOverviewNodeTables';
+import { listAppliedRuleIds, listPseudocode } from '../rules/appliedRules';
+import { listDecisions } from '../rules/decisions';
 import type { Card } from './buildCard';
 import { buildCard } from './buildCard';
 import { getAlgorithmText, getTimerName } from './describeChanges';

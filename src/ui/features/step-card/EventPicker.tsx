@@ -2,9 +2,9 @@
 import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { Segmented } from '../../../components/forms/Segmented';
-import { DropdownButton, MenuChoices } from '../../../components/Menu';
-import { useApp } from '../../../state/context/appContext';
+import { Segmented } from '../../components/forms/Segmented';
+import { DropdownButton, MenuChoices } from '../../components/Menu';
+import { useApp } from '../../state/context/appContext';
 
 const MAX_SEGMENTS = 4;
 

@@ -2,9 +2,9 @@
  * Finds what caused an event (a message, timer, disk write or command) and the earlier event that
  * initiated it.
  */
-import type { StepEffect, EventRecord, NodeId, Step, Micros } from '../../../../engine/protocol';
-import { isDeadlineEvent } from '../../../../session/goals/isDeadlineEvent';
-import type { RunView } from '../../../../session/types';
+import type { StepEffect, EventRecord, NodeId, Step, Micros } from '../../../engine/protocol';
+import { isDeadlineEvent } from '../../../session/goals/isDeadlineEvent';
+import type { RunView } from '../../../session/types';
 
 const MAX_LOOKBACK_EVENTS = 4000;
 /**

@@ -1,5 +1,5 @@
 /** Collects everything that the card says about one event. */
-import { getMessageAppearance } from '../../../../drawing/messages/messageAppearance';
+import { getMessageAppearance } from '../../../drawing/messages/messageAppearance';
 import type {
   AnyMessage,
   MessageStyle,
@@ -8,15 +8,15 @@ import type {
   RuleCondition,
   Step,
   TranslatablePhrase,
-} from '../../../../engine/protocol';
-import { groupBy } from '../../../../lib/collections/groupBy';
-import { describeEvent } from '../../../../narration/captions/stepCaptions';
-import { formatMessageName } from '../../../../narration/formatMessageName';
-import { getProgramOutput } from '../../../../session/programEventDetails';
-import type { RunView } from '../../../../session/types';
-import type { RuleExplanation } from '../../rules/appliedRules';
-import { explainRule } from '../../rules/appliedRules';
-import { findTrigger, listConditions, listDecisions } from '../../rules/decisions';
+} from '../../../engine/protocol';
+import { groupBy } from '../../../lib/collections/groupBy';
+import { describeEvent } from '../../../narration/captions/stepCaptions';
+import { formatMessageName } from '../../../narration/formatMessageName';
+import { getProgramOutput } from '../../../session/programEventDetails';
+import type { RunView } from '../../../session/types';
+import type { RuleExplanation } from '../rules/appliedRules';
+import { explainRule } from '../rules/appliedRules';
+import { findTrigger, listConditions, listDecisions } from '../rules/decisions';
 import type { TimerChange, ValueChange } from './describeChanges';
 import {
   getAlgorithmText,

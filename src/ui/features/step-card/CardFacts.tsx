@@ -1,9 +1,9 @@
 /** The card's left half: what caused the event, what it changed, and what it sent. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useTimeFormatter } from '../../../../i18n/initTranslations';
-import { formatNameList } from '../../../../lib/formatNameList';
-import { useApp } from '../../../state/context/appContext';
+import { useTimeFormatter } from '../../../i18n/initTranslations';
+import { formatNameList } from '../../../lib/formatNameList';
+import { useApp } from '../../state/context/appContext';
 import type { Card, CardMessage } from './buildCard';
 import type { ValueChange } from './describeChanges';
 import { getTimerName } from './describeChanges';
