@@ -63,7 +63,7 @@ test(
     await test.step('in a zoomed panel, the list opens directly below the button', async () => {
       const presentation = new PresentationPage(conclave);
       await presentation.enter();
-      await presentation.choose('Steps');
+      await presentation.choose('Details');
       await expect(conclave.details).toBeVisible();
       await conclave.openPanel('Node');
       const button = await getBox(node);

@@ -72,7 +72,7 @@ test('simulates, searches and seeks through one hour of five nodes', FULL, async
     await steps.rows.first().click();
     expect(await conclave.ms()).toBeLessThan(1000);
     await page.keyboard.press('End');
-    await expect(conclave.clock).toContainText(/59:59\.|60:00\.|1:00:00/);
+    await expect(conclave.clock).toContainText('60:00.0000');
     await expect(steps.currentRow).toBeInViewport();
   });
 });

@@ -1,5 +1,12 @@
 /** The overflow menu of the presentation's bar. */
-import { Ellipsis, GalleryVertical, ListOrdered, Minimize, NotebookText } from 'lucide-react';
+import {
+  Ellipsis,
+  GalleryVertical,
+  ListOrdered,
+  Minimize,
+  NotebookText,
+  PanelRight,
+} from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { DropdownButton, MenuItem, Submenu } from '../../components/Menu';
@@ -37,7 +44,7 @@ function Items(): ReactNode {
   const { stores } = app;
   const faults = usePresenterFaults();
   const isSingle = useComparison() === null;
-  const offersSteps = !useIsQuizOpen() && isSingle;
+  const offersPanels = !useIsQuizOpen() && isSingle;
   const { active } = stores.lesson.getState();
   const rulesAt = active === null ? -1 : findRulesScene(active);
   return (
@@ -67,10 +74,17 @@ function Items(): ReactNode {
           onAction={() => goToLessonScene(app, rulesAt, active?.at)}
         />
       )}
-      {offersSteps && (
+      {offersPanels && (
         <PageActionMenuItem
           action="steps"
           {...(isStepsOpen(app) && { label: t('present.hideSteps') })}
+        />
+      )}
+      {offersPanels && stores.view.getState().panel === null && (
+        <MenuItem
+          label={t('app.panels')}
+          icon={PanelRight}
+          onAction={() => stores.view.setState({ panel: 'overview' })}
         />
       )}
       {isSingle && canBranch(app) && <PageActionMenuItem action="quizMe" />}
