@@ -164,7 +164,7 @@ test('a lesson’s question gets no answer from Steps', FULL, async ({ page }) =
   await expect(steps.list).toBeFocused();
   for (const key of ['ArrowRight', 'ArrowDown', 'End']) await page.keyboard.press(key);
   await expect(steps.row(ELECTED)).toHaveCount(1);
-  await expect(steps.laterRows).toHaveCount(0);
+  await expect(steps.rows.filter({ hasNotText: / pass/ }).last()).toContainText('n4 crashes');
   await conclave.expectMs(1_050_000);
 });
 

@@ -256,13 +256,16 @@ function inspectLayout(sizes: MinTextAndTargetSizes): LayoutProblemReport {
   }
 
   // Check the nodes in the cluster view.
-  const nodes = [...document.querySelectorAll('[data-node]')].map((element) => {
-    const at = (element as SVGGraphicsElement).getScreenCTM() ?? new DOMMatrix();
-    const r =
-      (element.querySelector<SVGRectElement>('.node-disc')!.width.baseVal.value / 2) *
-      Math.abs(at.a);
-    return { id: element.getAttribute('data-node') ?? '', x: at.e, y: at.f, r };
-  });
+  // On a phone, Steps hides the cluster view.
+  const nodes = [...document.querySelectorAll('[data-node]')]
+    .filter((element) => getComputedStyle(element).visibility !== 'hidden')
+    .map((element) => {
+      const at = (element as SVGGraphicsElement).getScreenCTM() ?? new DOMMatrix();
+      const r =
+        (element.querySelector<SVGRectElement>('.node-disc')!.width.baseVal.value / 2) *
+        Math.abs(at.a);
+      return { id: element.getAttribute('data-node') ?? '', x: at.e, y: at.f, r };
+    });
   const labels = textBoxes.filter(({ kind }) => kind === 'label');
   const pills = textBoxes.filter(({ kind }) => kind === 'pill');
   const names = textBoxes.filter(
