@@ -29,7 +29,7 @@ export function getSelectableSpeeds(run: RunView): readonly number[] {
 }
 
 /** While the cluster is idle, Auto playback shows one heartbeat interval in this many seconds. */
-export const PLAYBACK_SECONDS_PER_HEARTBEAT = 1;
+const PLAYBACK_SECONDS_PER_HEARTBEAT = 1;
 /**
  * While there is no leader, Auto playback shows the longest failure detection timeout in this many
  * seconds.
