@@ -64,12 +64,15 @@ test('overview', async ({ page }) => {
 test('election', async ({ page }) => {
   await openPageInClusterState(page, 'raft', 'crashed', 5);
   const conclave = new ConclavePage(page);
-  const candidate = conclave.stage.getByRole('button', { name: /: candidate/ });
-  await page.keyboard.press('ArrowRight');
-  await expect(candidate).toBeVisible();
   await conclave.openPanel('Steps');
-  await expect(conclave.details.getByRole('tabpanel')).toContainText('RequestVote');
-  await saveAnnotated(page, 'election', [candidate, conclave.details]);
+  const elected = conclave.details.getByRole('option', {
+    name: /is elected leader/,
+    selected: true,
+  });
+  const current = conclave.details.getByRole('option', { selected: true });
+  await expect(current).toBeVisible();
+  while (!(await elected.isVisible())) await conclave.button('Step forward').click();
+  await saveAnnotated(page, 'election', [elected, conclave.details.locator('.step-card')]);
 });
 
 test('partition', async ({ page }) => {
