@@ -3,8 +3,6 @@
  * It chooses the important steps that there is time to read, and hurries from each to the next.
  */
 import type { Micros } from '../../engine/protocol';
-import { createSession } from '../../session/createSession';
-import { findHighlightEvent } from '../../session/goals/findHighlightEvent';
 import type { RunView } from '../../session/types';
 import type { Caption } from '../captions/runStepCaption';
 import { NARRATION_NAMESPACE, createNarrationPhrase } from '../phraseFormat';
@@ -20,9 +18,6 @@ const MIN_CAPTION_MS = 2000;
 /** The picture stands still at least this long at a caption, which then stays while the run moves on. */
 const MIN_WAIT_MS = 1000;
 const MAX_OPENING_MS = 4000;
-
-const MAX_REHEARSED_EVENTS = 10_000;
-const EVENTS_PER_BATCH = 50;
 
 /** Most important first, each with the total time up to which it is chosen. */
 const LIMITS_MS: Record<Importance, number> = {
@@ -125,21 +120,8 @@ function scheduleMoves(
   });
 }
 
-const identifyCommands = ({ commands }: RunView): string =>
-  JSON.stringify(commands.map(({ command }) => command));
-
-/**
- * Returns no moves if the usual speed is fast enough, or the run has left its script. It simulates
- * a copy, because the page's run must not be computed far ahead.
- */
-export function scheduleScenario(original: RunView): readonly ScheduledMove[] {
-  const run = createSession(original.scenario, original.algorithm);
-  if (identifyCommands(run) !== identifyCommands(original)) return [];
-  let isOver = false;
-  while (!isOver && findHighlightEvent(run) < 0 && run.trace.length < MAX_REHEARSED_EVENTS)
-    isOver = run.computeTo(Number.MAX_SAFE_INTEGER, EVENTS_PER_BATCH);
-  const highlight = findHighlightEvent(run);
-  if (highlight < 0) return [];
+/** The run must include the event `highlight`. Returns no moves if the usual speed is fast enough. */
+export function scheduleScenario(run: RunView, highlight: number): readonly ScheduledMove[] {
   const end = { event: highlight + 1, us: run.trace.timeUs(highlight) };
   const steps = [...iterateImportantSteps(run, 0, 1)].filter(({ event }) => event < end.event);
   const waits = steps.filter(({ importance }) => importance !== 'detail');

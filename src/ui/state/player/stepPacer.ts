@@ -5,7 +5,7 @@
 import type { Micros } from '../../../engine/protocol';
 import type { KeyEvent } from '../../../narration/key-events/keyEvent';
 import { scenarioHighlightHooks } from '../../../narration/key-events/keyEventList';
-import type { ScheduledMove, scheduleScenario } from '../../../narration/pacing/scenarioSchedule';
+import type { ScheduledMove } from '../../../narration/pacing/scenarioSchedule';
 import type { ImportantStep } from '../../../narration/steps/importantSteps';
 import { getImportantStep } from '../../../narration/steps/importantSteps';
 import { iterateNews } from '../../../narration/steps/news';
@@ -15,6 +15,7 @@ import { notifyLoadFailed } from '../stores/noticeStore';
 import { completeStep } from './completeStep';
 import { PlaybackCaptionTimer } from './playbackCaptionTimer';
 import { roundSpeedForDisplay } from './playbackSpeed';
+import type { rehearseScenario } from './rehearseScenario';
 import type { Audience } from './stepSelection';
 import { findAudience, shouldTell, timeStep } from './stepSelection';
 
@@ -39,7 +40,7 @@ export class StepPacer {
   private lastTold: KeyEvent | null = null;
   /** Where the last frame left the playhead. Anywhere else, the user has moved it. */
   private left: (Playhead & { readonly revision: number }) | null = null;
-  private createSchedule: typeof scheduleScenario | 'loading' | undefined;
+  private createSchedule: typeof rehearseScenario | 'loading' | undefined;
   private schedule:
     | { readonly revision: number; readonly moves: readonly ScheduledMove[] }
     | undefined;
@@ -163,8 +164,8 @@ export class StepPacer {
       return undefined;
     if (this.createSchedule === undefined) {
       this.createSchedule = 'loading';
-      import('../../../narration/pacing/scenarioSchedule').then((module) => {
-        this.createSchedule = module.scheduleScenario;
+      import('./rehearseScenario').then((module) => {
+        this.createSchedule = module.rehearseScenario;
       }, notifyLoadFailed);
     }
     if (this.createSchedule === 'loading') return undefined;
