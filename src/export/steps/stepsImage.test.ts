@@ -70,6 +70,9 @@ it('marks messages in flight, and says that crowded rows leave some out', async 
   expect(listTexts(draw(run))).toEqual(
     expect.arrayContaining(['Still in flight', expect.stringMatching(/^Crowded rows show only/)]),
   );
+  run.seekUs(2_000_000);
+  const steps = { range: { fromUs: 0, toUs: 2_000_000 } };
+  expect(listTexts(draw(run, { steps })).at(-1)).toMatch(/^Crowded rows .* n12\.$/);
 });
 
 it.each([

@@ -107,7 +107,10 @@ function drawFigure(figure: Figure, width: number, isCompact: boolean): readonly
   const { bottom } = placed.at(-1)!;
   const hasFlights = messages.some(({ endedBy }) => endedBy < 0 || endedBy >= end.event);
   const height = bottom + (hasFlights ? FLIGHTS_HEIGHT : GAP);
-  const options = { width: lanesWidth, height, until: end.event };
+  // Crowded rows keep the winner's messages.
+  const election = run.elections.findLast(({ startEvent }) => startEvent < end.event);
+  const preferredNode = election?.winner ?? null;
+  const options = { width: lanesWidth, height, until: end.event, preferredNode };
   const layout = layoutStepDiagram(run, placed, messages, options);
   const legend = drawStepLegend(layout, formatter, width - 2 * MARGIN);
   const crowded = layout.onlyNode ? formatter.t('steps.crowded', { node: layout.onlyNode }) : '';
