@@ -2,6 +2,7 @@
 import type { Micros, TranslatablePhrase } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import type { KeyEvent } from '../key-events/keyEvent';
+import { HIGHLIGHT_PHRASE_KEY } from '../key-events/keyEventList';
 import { createNarrationPhrase } from '../phraseFormat';
 import { endsWithReason, summarizeWithRoundClauses } from '../rounds/roundSummary';
 import { iterateNews } from '../steps/news';
@@ -34,6 +35,9 @@ export function describeRunStep(run: RunView, { events, first, until, us }: RunS
   const news = [...iterateNews(run, first, 1, until)].filter(({ event }) =>
     events.includes(event - 1),
   );
+  const highlight = news.find(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY);
+  if (highlight !== undefined)
+    return { phrase: highlight.phrase, more: null, us: highlight.us, keyEvent: null };
   const own = news.filter(({ event, phrase }) => phrase.key === describeEvent(run, event - 1).key);
   const outcome = news.findLast(
     (one) =>

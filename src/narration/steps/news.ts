@@ -161,8 +161,11 @@ function appendNews(run: RunView, chapter: number, from: number, end: number, ne
   ].sort((a, b) => a - b);
   const findCandidate = (event: number): number => {
     const quiet = event - (news.at(-1)?.event ?? start);
-    if (quiet < MAX_SEARCHED_EVENTS.all || event >= end) return event;
-    const isSearched = quiet < MAX_SEARCHED_EVENTS.outage && findWorkingLeader(run, event) === null;
+    const isOutage = findWorkingLeader(run, event) === null;
+    // So late in a run, a leader's routine has long been told.
+    const mayBeRoutine = isOutage || earlier !== null;
+    if ((mayBeRoutine && quiet < MAX_SEARCHED_EVENTS.all) || event >= end) return event;
+    const isSearched = isOutage && quiet < MAX_SEARCHED_EVENTS.outage;
     const notable = isSearched ? trace.findNotable(event, 1) : -1;
     const next = marked[countSortedValuesAtMost(marked, event - 1)] ?? end;
     return notable < 0 ? next : Math.min(notable, next);

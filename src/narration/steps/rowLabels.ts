@@ -31,7 +31,9 @@ export function formatBandTraffic(run: RunView, band: Band): string {
   const { count, type, lost } = countBandTraffic(run, band);
   if (count === 0) return '';
   if (count === 1) return lost ? `${type} lost` : `${type}`;
-  const what = type ? `${type} × ${count}` : `${count.toLocaleString('en')} routine messages`;
+  const what = type
+    ? `${type} × ${count}`
+    : `${String(count).replaceAll(/\B(?=(?:\d{3})+$)/g, ',')} routine messages`;
   return lost ? `${what}, ${lost === count ? 'all' : lost} lost` : what;
 }
 

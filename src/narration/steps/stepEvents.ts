@@ -5,6 +5,7 @@ import type { KeyEvent } from '../key-events/keyEvent';
 import { KEY_EVENT_KINDS } from '../key-events/keyEvent';
 import { isUnusedReply } from '../key-events/notableEvents';
 import { hasRounds } from '../rounds/rounds';
+import { getRunHistory } from '../runHistoryIndex';
 import { createEventCache } from './eventCache';
 import { iterateNews } from './news';
 
@@ -19,7 +20,7 @@ function isToldByItsEffect({ trace, commands }: RunView, event: number): boolean
 const headlines = new WeakMap<readonly KeyEvent[], ReadonlySet<number>>();
 
 /** True if a violation or the scenario's highlight ends at the event. */
-export function isHeadline(run: RunView, event: number): boolean {
+function isHeadline(run: RunView, event: number): boolean {
   const { all } = getKeyEvents(run);
   if (!headlines.has(all)) {
     const found = all.filter(({ priority }) => priority >= KEY_EVENT_KINDS.point.priority);
@@ -31,6 +32,10 @@ export function isHeadline(run: RunView, event: number): boolean {
 /** Unlike a headline, it may be expected. */
 const isViolation = (run: RunView, event: number): boolean =>
   getKeyEvents(run).all.some(({ kind, until }) => kind === 'broken' && until === event + 1);
+
+/** A violation is a step of its own. So is each of a scenario's several highlights, whose captions must not compete. */
+export const standsAlone = (run: RunView, event: number): boolean =>
+  isHeadline(run, event) && (run.scenario.point?.steps !== undefined || isViolation(run, event));
 
 /** Returns the nearest event that tells something new, from `from` up to `last` (or -1 for no limit). */
 function findNews(run: RunView, from: number, by: 1 | -1, last: number): number {
@@ -45,7 +50,9 @@ function findNews(run: RunView, from: number, by: 1 | -1, last: number): number 
 function isStepEvent(run: RunView, event: number, isNews: boolean): boolean {
   if (isHeadline(run, event)) return true;
   const kind = run.trace.kind(event);
-  if (kind === 'drop' || kind === 'arrive') return isNews && isViolation(run, event);
+  // A lease can run out at any event, even at the loss of a message.
+  if (kind === 'drop' || kind === 'arrive')
+    return getRunHistory(run).hasFacts(event) || (isNews && isViolation(run, event));
   if (kind === 'command') return !isToldByItsEffect(run, event);
   return isNews || !isUnused(run, event);
 }

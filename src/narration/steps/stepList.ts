@@ -7,7 +7,7 @@ import type { RunView } from '../../session/types';
 import { getRoundEndUs, getRoundNumber, hasRounds } from '../rounds/rounds';
 import { getRunHistory } from '../runHistoryIndex';
 import { getRowClause } from './rowClause';
-import { findStepEvent, isHeadline } from './stepEvents';
+import { findStepEvent, standsAlone } from './stepEvents';
 
 export interface RunStep {
   /** The events that the step tells, in order. Routine events may lie between them. */
@@ -47,8 +47,7 @@ function canShareStep(run: RunView, other: number, event: number): boolean {
   const [otherUs, us] = [trace.timeUs(other), trace.timeUs(event)];
   const kinds = [trace.kind(other), trace.kind(event)];
   const isAlike = (): boolean => getRowClause(run, other).kind === getRowClause(run, event).kind;
-  // Playback pauses at a highlight or a violation, which must not be inside a step.
-  if (!hasRounds(run) && (isHeadline(run, other) || isHeadline(run, event))) return false;
+  if (!hasRounds(run) && (standsAlone(run, other) || standsAlone(run, event))) return false;
   if (kinds.includes('command')) return kinds[0] === kinds[1] && otherUs === us && isAlike();
   if (hasRounds(run)) return getRoundNumber(otherUs) === getRoundNumber(us);
   if (kinds.includes('start')) return kinds[0] === kinds[1] && otherUs === us;

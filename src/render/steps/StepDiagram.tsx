@@ -67,7 +67,13 @@ function Arrow(props: { arrow: StepArrow; hasTip: boolean; isPicked: boolean }):
   const kinds = [color, weight, end, ...(isReply ? ['reply'] : [])];
   return (
     <g className={`seq__arrow ${kinds.map((kind) => `seq--${kind}`).join(' ')}`} data-sent={sent}>
-      <path className={props.isPicked ? 'seq__reach seq__reach--picked' : 'seq__reach'} d={path} />
+      {/* Between narrow lanes, a wider target would cover its neighbors. */}
+      {(props.hasTip || props.isPicked) && (
+        <path
+          className={props.isPicked ? 'seq__reach seq__reach--picked' : 'seq__reach'}
+          d={path}
+        />
+      )}
       <path className="seq__line" d={path} />
       {origin && <circle className="seq__origin" cx={origin.x} cy={origin.y} r={2.5} />}
       {end === 'lost' && <path className="seq__lost" transform={translate(tip)} d={CROSS} />}

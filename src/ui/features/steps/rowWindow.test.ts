@@ -1,3 +1,4 @@
+/** Tests which rows the Steps tab lists for a Raft failover. */
 import { expect, it } from 'vitest';
 import { formatBandTraffic, formatStepTime, formatWait } from '../../../narration/steps/rowLabels';
 import { describeRow, formatRow } from '../../../narration/steps/rowText';
