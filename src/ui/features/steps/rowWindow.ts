@@ -34,6 +34,8 @@ export interface RowWindow {
 /** More than a tall window shows. */
 export const STEPS_EACH_WAY = 24;
 const MAX_SEARCHED_STEPS = 3000;
+/** A search blocks the page, and steps that lie far apart each need a replay of their own. */
+const MAX_SEARCHED_EVENTS = 15_000;
 const EVERY_EVENT = { everyEvent: true };
 
 /** Yields the steps after or before the anchor, and between them the events of unfolded bands. */
@@ -71,7 +73,11 @@ function collect(
   let searched = 0;
   for (const whole of iterateRows(run, request, by)) {
     if (whole.first >= request.until) break;
-    if (steps.length === STEPS_EACH_WAY || ++searched > MAX_SEARCHED_STEPS)
+    const isFar =
+      request.matcher !== null &&
+      searched > 0 &&
+      Math.abs(whole.first - request.anchor) > MAX_SEARCHED_EVENTS;
+    if (steps.length === STEPS_EACH_WAY || isFar || ++searched > MAX_SEARCHED_STEPS)
       return { steps, stop: by > 0 ? whole.first : whole.until };
     const step = cutStep(run, whole, request.until);
     if (request.matcher?.hasStep(step) ?? true) steps.push(step);
