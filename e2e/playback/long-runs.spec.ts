@@ -59,11 +59,17 @@ test('simulates, searches and seeks through one hour of five nodes', FULL, async
       }).observe({ type: 'longtask' });
       return durations;
     });
-    await steps.search.fill('crashes');
-    await expect(steps.rows.filter({ hasNotText: /crashes/ })).toHaveCount(0);
-    await expect(steps.rows.first()).toBeVisible();
-    // One search reads a bounded number of steps, however long the run is.
-    expect(Math.max(0, ...(await longTasksMs.jsonValue()))).toBeLessThan(2000);
+    const fromMs = Date.now();
+    const searching = page.getByRole('status').filter({ hasText: 'Searching' });
+    await steps.search.fill('crash n4');
+    await expect(searching).toBeVisible();
+    await expect(searching).toHaveCount(0, { timeout: 60_000 });
+    const searchedMs = Date.now() - fromMs;
+    expect(await steps.rows.count()).toBeGreaterThan(10);
+    await expect(steps.rows.filter({ hasNotText: /n4 crashes/ })).toHaveCount(0);
+    // The search yields after every 8 ms of work, but a task takes longer on a loaded machine.
+    const longestMs = Math.max(0, ...(await longTasksMs.jsonValue()));
+    expect(longestMs).toBeLessThan(Math.max(50, searchedMs / 4));
   });
 
   await test.step('the rows follow a seek to the start and to the end', async () => {

@@ -58,7 +58,7 @@ export function StepFigure({
   const sheet = useRef<HTMLDivElement>(null);
   const list = useRef<HTMLDivElement>(null);
   const navigation = useRowNavigation(until);
-  const { shown, rows, currentKey, activeKey, isFollowing, browseFrom } = navigation;
+  const { shown, rows, currentKey, activeKey, isFollowing } = navigation;
   const boxes = useRowBoxes(sheet, shown.rows);
   const layout = useDiagramLayout(shown, boxes, focusEvent);
   const { topKey, onScroll } = useRowScrolling(scroller, {
@@ -69,16 +69,17 @@ export function StepFigure({
   });
   const hasFlights = shown.messages.some(({ endedBy }) => endedBy < 0 || endedBy >= until);
   const played = boxes?.byKey.get(currentKey ?? '')?.bottom ?? 0;
-  const renderSearch = (from: number | null, label: string): ReactNode =>
-    shown.isSparse && from !== null && <Button onPress={() => browseFrom(from)}>{label}</Button>;
   return (
     <div className="steps__figure">
       <div ref={scroller} className="steps__scroller" onScroll={onScroll}>
         <div ref={sheet} className="steps__sheet">
           <div className="steps__lanes" />
-          {renderSearch(shown.earlier, t('steps.searchEarlier'))}
           {rows.length === 0 ? (
-            <p className="muted steps__none">{t(until === 0 ? 'steps.empty' : 'steps.noMatch')}</p>
+            !shown.isSearching && (
+              <p className="muted steps__none">
+                {t(until === 0 ? 'steps.empty' : 'steps.noMatch')}
+              </p>
+            )
           ) : (
             <StepRows ref={list} {...navigation} sent={shown.sent} />
           )}
@@ -87,7 +88,6 @@ export function StepFigure({
               <span>{t('steps.inFlight')}</span>
             </p>
           )}
-          {renderSearch(shown.later, t('steps.searchLater'))}
           {boxes && layout && (
             <RowDiagram
               layout={layout}
@@ -127,8 +127,13 @@ export function StepFigure({
         </Button>
       )}
       {isPresented && <MessageLegend rows={rows} sent={shown.sent} />}
+      {shown.isSearching && (
+        <p className="steps__note" role="status">
+          {t('steps.searching')}
+        </p>
+      )}
       {layout?.onlyNode && (
-        <p className="steps__crowded">{t('steps.crowded', { node: layout.onlyNode })}</p>
+        <p className="steps__note">{t('steps.crowded', { node: layout.onlyNode })}</p>
       )}
     </div>
   );

@@ -6,7 +6,7 @@ import { listSteps } from '../../../narration/steps/stepList';
 import { isBand } from '../../../narration/steps/stepRows';
 import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { NO_STEP_FILTER } from '../../state/stores/stepsStore';
-import { STEPS_EACH_WAY, listRowWindow } from './rowWindow';
+import { STEPS_EACH_WAY, createRowSearch } from './rowWindow';
 import type { RowRequest } from './rowWindow';
 import { createStepMatcher } from './stepMatcher';
 
@@ -18,8 +18,8 @@ const run = await runScenarioDocument({
   commands: [{ atMs: 1000, do: 'crash', node: 'leader' }],
 });
 const until = run.trace.length;
-const list = (request: Partial<RowRequest> = {}) =>
-  listRowWindow(run, {
+const startSearch = (request: Partial<RowRequest>) =>
+  createRowSearch(run, {
     anchor: until,
     until,
     everyEvent: false,
@@ -27,6 +27,11 @@ const list = (request: Partial<RowRequest> = {}) =>
     matcher: null,
     ...request,
   });
+const list = (request: Partial<RowRequest> = {}) => {
+  const search = startSearch(request);
+  search.scan(() => true);
+  return search.getWindow();
+};
 const read = (request?: Partial<RowRequest>) =>
   list(request).rows.map((row) =>
     isBand(row)
@@ -99,4 +104,16 @@ it('counts the time from the end of a timed pause', async () => {
   });
   const step = listSteps(paused).find(({ us, isCommand }) => us === 1_000_000 && !isCommand)!;
   expect(formatStepTime(paused, step)).toBe('+0 ms');
+});
+
+it('finds the same rows if a search is interrupted after every step', () => {
+  const search = startSearch(filterBy({ search: 'elected' }));
+  let slices = 0;
+  for (let isDone = false; !isDone; slices++) {
+    let left = 1;
+    isDone = search.scan(() => left-- > 0);
+  }
+  expect(slices).toBeGreaterThan(10);
+  expect(search.getWindow().rows).toHaveLength(2);
+  expect(search.getWindow()).toEqual(list(filterBy({ search: 'elected' })));
 });

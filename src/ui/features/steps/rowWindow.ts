@@ -24,18 +24,13 @@ export interface RowWindow {
   readonly messages: readonly StepMessage[];
   /** What each step sends, by its first event. */
   readonly sent: ReadonlyMap<number, readonly SentGroup[]>;
-  /** The event counts at which the search stopped, or null where it reached an end of the run. */
+  /** The event counts beyond which more rows may lie, or null where none are known. */
   readonly earlier: number | null;
   readonly later: number | null;
-  /** True if a search stopped before it had found enough rows to fill the list. */
-  readonly isSparse: boolean;
 }
 
 /** More than a tall window shows. */
 export const STEPS_EACH_WAY = 24;
-const MAX_SEARCHED_STEPS = 3000;
-/** A search blocks the page, and steps that lie far apart each need a replay of their own. */
-const MAX_SEARCHED_EVENTS = 15_000;
 const EVERY_EVENT = { everyEvent: true };
 
 /** Yields the steps after or before the anchor, and between them the events of unfolded bands. */
@@ -64,25 +59,24 @@ function* iterateRows(run: RunView, request: RowRequest, by: 1 | -1): Generator<
   yield* unfoldBefore(by * Infinity);
 }
 
-function collect(
-  run: RunView,
-  request: RowRequest,
-  by: 1 | -1,
-): { readonly steps: RunStep[]; readonly stop: number | null } {
-  const steps: RunStep[] = [];
-  let searched = 0;
-  for (const whole of iterateRows(run, request, by)) {
-    if (whole.first >= request.until) break;
-    const isFar =
-      request.matcher !== null &&
-      searched > 0 &&
-      Math.abs(whole.first - request.anchor) > MAX_SEARCHED_EVENTS;
-    if (steps.length === STEPS_EACH_WAY || isFar || ++searched > MAX_SEARCHED_STEPS)
-      return { steps, stop: by > 0 ? whole.first : whole.until };
-    const step = cutStep(run, whole, request.until);
-    if (request.matcher?.hasStep(step) ?? true) steps.push(step);
+/** The search in one direction. */
+interface Side {
+  readonly by: 1 | -1;
+  readonly rest: Iterator<RunStep, void>;
+  readonly steps: RunStep[];
+  /** Undefined while the search goes on. */
+  stop?: number | null;
+}
+
+function examineNextStep(run: RunView, { until, matcher }: RowRequest, side: Side): void {
+  const whole = side.rest.next().value;
+  if (whole === undefined || whole.first >= until) side.stop = null;
+  else if (side.steps.length === STEPS_EACH_WAY)
+    side.stop = side.by > 0 ? whole.first : whole.until;
+  else {
+    const step = cutStep(run, whole, until);
+    if (matcher?.hasStep(step) ?? true) side.steps.push(step);
   }
-  return { steps, stop: null };
 }
 
 /** An unfolded band keeps a row without events, which folds it again. */
@@ -104,10 +98,8 @@ function addBands(
   });
 }
 
-export function listRowWindow(run: RunView, request: RowRequest): RowWindow {
-  const around = { ...request, anchor: Math.min(request.anchor, request.until) };
-  const [before, after] = [collect(run, around, -1), collect(run, around, 1)];
-  const steps = [...before.steps.reverse(), ...after.steps];
+function buildWindow(run: RunView, request: RowRequest, before: Side, after: Side): RowWindow {
+  const steps = [...before.steps.toReversed(), ...after.steps];
   const events = steps.flatMap((step) => step.events);
   const messages = listStepMessages(run, events).filter(
     (message) => request.matcher?.hasMessage(message) ?? true,
@@ -116,11 +108,41 @@ export function listRowWindow(run: RunView, request: RowRequest): RowWindow {
     rows: addBands(run, steps, request),
     messages,
     sent: groupSentByStep(steps, messages),
-    earlier: before.stop,
-    later: after.stop,
-    isSparse: [before, after].some(
-      (side) => side.stop !== null && side.steps.length < STEPS_EACH_WAY,
-    ),
+    earlier: before.stop ?? null,
+    later: after.stop ?? null,
+  };
+}
+
+export interface RowSearch {
+  /** Continues while `hasTime` returns true. Returns true once nothing is left. */
+  scan(hasTime: () => boolean): boolean;
+  /** The rows found so far. It is the same object until more are found. */
+  getWindow(): RowWindow;
+}
+
+/** A filter may have to read the whole run, so its search can be interrupted. */
+export function createRowSearch(run: RunView, given: RowRequest): RowSearch {
+  const { revision } = run;
+  const request = { ...given, anchor: Math.min(given.anchor, given.until) };
+  const createSide = (by: 1 | -1): Side => ({ by, rest: iterateRows(run, request, by), steps: [] });
+  const sides = [createSide(-1), createSide(1)] as const;
+  let built: { readonly progress: string; readonly window: RowWindow } | undefined;
+  return {
+    scan(hasTime) {
+      while (run.revision === revision) {
+        const open = sides.filter(({ stop }) => stop === undefined);
+        if (open.length === 0) break;
+        if (request.matcher !== null && !hasTime()) return false;
+        for (const side of open) examineNextStep(run, request, side);
+      }
+      return true;
+    },
+    getWindow() {
+      const progress = sides.map(({ steps, stop }) => `${steps.length} ${stop}`).join();
+      if (built?.progress !== progress)
+        built = { progress, window: buildWindow(run, request, ...sides) };
+      return built.window;
+    },
   };
 }
 

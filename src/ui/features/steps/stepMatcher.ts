@@ -10,6 +10,8 @@ export interface StepMatcher {
   hasMessage(message: SentMessageRecord): boolean;
 }
 
+const MAX_REMEMBERED_STEPS = 50_000;
+
 /** Lists all message types as the trace names them. Those of inner layers have the layer's name as a prefix. */
 export function listMessageTypes({ kinds }: Algorithm): readonly string[] {
   const types = Object.values(kinds).flatMap(({ parts, order }) =>
@@ -63,6 +65,7 @@ export function createStepMatcher(
     hasStep(step) {
       const key = `${step.first} ${step.until}`;
       const isMatch = known.get(key) ?? test(step);
+      if (known.size > MAX_REMEMBERED_STEPS) known.clear();
       known.set(key, isMatch);
       return isMatch;
     },

@@ -16,7 +16,6 @@ export interface RowNavigation {
   readonly activeKey: string | null;
   readonly isFollowing: boolean;
   readonly follow: () => void;
-  readonly browseFrom: (event: number) => void;
   readonly isUnfolded: (row: StepRow) => boolean;
   readonly onVisit: (row: StepRow) => void;
   readonly onChoose: (row: StepRow) => void;
@@ -72,7 +71,6 @@ export function useRowNavigation(until: number): RowNavigation {
     activeKey: cursor ?? currentKey,
     isFollowing: browsed === null,
     follow,
-    browseFrom,
     isUnfolded,
     onVisit,
     onChoose(row) {
@@ -85,7 +83,7 @@ export function useRowNavigation(until: number): RowNavigation {
     },
     onUserScroll({ topKey, showsCurrent, nearEnd }) {
       const top = rows.find((row) => getRowKey(row) === topKey);
-      const hasMore = !shown.isSparse && (nearEnd < 0 ? shown.earlier : shown.later) !== null;
+      const hasMore = (nearEnd < 0 ? shown.earlier : shown.later) !== null;
       if (nearEnd !== 0 && hasMore && top !== undefined) browseFrom(top.first);
       else if (showsCurrent) browseFrom(null);
       else if (browsed === null) browseFrom(anchor);

@@ -5,9 +5,10 @@ import type { RunView } from '../../../session/types';
 import { findBand, isBand } from '../../../narration/steps/stepRows';
 import type { Band } from '../../../narration/steps/stepRows';
 import { findStepEvent } from '../../../narration/steps/stepEvents';
+import { useTimeSlicedScan } from '../../lib/useTimeSlicedScan';
 import { useApp } from '../../state/context/appContext';
 import { getStepOptions } from '../../state/stores/stepsStore';
-import { listRowWindow } from './rowWindow';
+import { createRowSearch } from './rowWindow';
 import type { RowWindow } from './rowWindow';
 import { createStepMatcher } from './stepMatcher';
 
@@ -16,6 +17,7 @@ export interface ShownRows extends RowWindow {
   readonly flightsUntil: number;
   /** The wait since the last step, which grows as the run plays. */
   readonly lastBand: Band | null;
+  readonly isSearching: boolean;
 }
 
 /** Returns the event count after the last step that has begun within `events` events. */
@@ -37,11 +39,13 @@ export function useRowWindow(anchor: number, until: number, unfolded: readonly B
   const isFolded = unfolded.length === 0;
   const stepsUntil = isFolded ? findStepEnd(session, until, everyEvent) : until;
   const near = isFolded ? findStepEnd(session, anchor, everyEvent) : anchor;
-  const listed = useMemo(() => {
+  const search = useMemo(() => {
     void revision;
     const request = { anchor: near, until: stepsUntil, everyEvent, unfolded, matcher };
-    return listRowWindow(session, request);
+    return createRowSearch(session, request);
   }, [session, revision, near, stepsUntil, everyEvent, unfolded, matcher]);
+  const isSearching = !useTimeSlicedScan(search);
+  const listed = search.getWindow();
   const open = useMemo(
     () => listed.messages.filter(({ endedBy }) => endedBy < 0 || endedBy >= stepsUntil),
     [listed, stepsUntil],
@@ -62,5 +66,5 @@ export function useRowWindow(anchor: number, until: number, unfolded: readonly B
   };
   const isAtEnd = last !== undefined && !isBand(last) && listed.later === null && matcher === null;
   const lastBand = isAtEnd ? findBand(session, last.until, end) : null;
-  return { ...listed, messages, flightsUntil, lastBand };
+  return { ...listed, messages, flightsUntil, lastBand, isSearching };
 }
