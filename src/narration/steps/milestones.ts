@@ -21,9 +21,16 @@ function listMilestones(run: RunView): readonly number[] {
   return [...keyEvents, ...leaders].sort((a, b) => a - b);
 }
 
-/** Returns null for an event outside every step, such as a violation that restates another. */
-const findStepEnd = (run: RunView, event: number): number | null =>
-  hasRounds(run) ? event : (findStepOfNews(run, { event })?.until ?? null);
+/**
+ * Returns the end of the event's step, or a highlight within it, whose caption describes that very moment.
+ * Returns null for an event outside every step, such as a violation that restates another.
+ */
+function findStepEnd(run: RunView, event: number): number | null {
+  const end = hasRounds(run) ? event : (findStepOfNews(run, { event })?.until ?? null);
+  const isWithin = (one: KeyEvent): boolean =>
+    isHighlight(one) && one.until >= event && one.until < (end ?? 0);
+  return getKeyEvents(run).all.find(isWithin)?.until ?? end;
+}
 
 /** Returns the event count after the next such step, or null if none has been simulated. */
 export function findMilestoneAfter(run: RunView, events: number): number | null {
