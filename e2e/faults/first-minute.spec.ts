@@ -1,5 +1,5 @@
 /** Tests what a lecturer first tries with each of the five main algorithms. */
-import type { Page } from 'playwright/test';
+import type { Locator, Page } from 'playwright/test';
 import { chooseAlgorithm, getAlgorithmPicker } from '../support/algorithmPicker';
 import { Caption } from '../support/captionPageObject';
 import type { ConclavePage } from '../support/conclavePageObject';
@@ -7,6 +7,8 @@ import { parseNodeIdFromAriaLabel } from '../support/conclavePageObject';
 import { openRun } from '../support/openRun';
 import { PlaybackControls } from '../support/playbackPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PHONE } from '../support/screens';
+import { StepsPage } from '../support/stepsPageObject';
 
 const ALGORITHMS = [
   { name: 'Bully', needsRemedy: true },
@@ -94,3 +96,47 @@ test('Bully survives a crash and a partition, and its link replays', async ({ pa
 test('the other main algorithms survive them too', FULL, async ({ page }) => {
   await checkFirstMinute(page, ALGORITHMS.slice(1));
 });
+
+const INPUTS = [
+  { input: 'mouse', screen: {} },
+  { input: 'keyboard', screen: {} },
+  { input: 'touch', screen: { viewport: PHONE, hasTouch: true, isMobile: true } },
+] as const;
+
+for (const { input, screen } of INPUTS) {
+  test.describe(`by ${input}`, () => {
+    test.use(screen);
+
+    test('the README’s failover can be stepped through', FULL, async ({ page }) => {
+      const conclave = await openRun(page);
+      const steps = new StepsPage(conclave);
+      const press = (control: Locator, key: string): Promise<void> =>
+        input === 'keyboard'
+          ? page.keyboard.press(key)
+          : input === 'touch'
+            ? control.tap()
+            : control.click();
+      await expect(conclave.leaders).toHaveCount(1);
+      await press(conclave.button('Pause'), 'Space');
+      await conclave.expectPlaying(false);
+      await press(conclave.button('Crash leader'), 'c');
+      if (input === 'touch') await steps.open();
+      else await press(steps.opener, 'Shift+S');
+      await expect(steps.currentRow).toContainText('crashes');
+
+      const isElected = async (): Promise<boolean> =>
+        /is elected/.test(await steps.currentRow.innerText());
+      for (let presses = 0; presses < 12 && !(await isElected()); presses++) {
+        const before = await steps.currentRow.getAttribute('data-row');
+        await press(conclave.button('Step forward'), 'ArrowRight');
+        await expect(steps.currentRow).not.toHaveAttribute('data-row', before!);
+      }
+      await expect(steps.currentRow).toContainText('is elected leader');
+      await expect(steps.card).toContainText('With a majority of all servers, become the leader.');
+
+      await press(steps.row(/counts (a vote|votes)/).last(), 'ArrowUp');
+      await expect(steps.currentRow).not.toContainText('is elected');
+      await expect(steps.laterRows.filter({ hasText: 'is elected' })).toHaveCount(1);
+    });
+  });
+}

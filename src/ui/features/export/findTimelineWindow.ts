@@ -1,3 +1,4 @@
+/** Chooses the time range of the exported timeline. */
 import type { TimeWindow } from '../../../drawing/timeline/timeWindow';
 import type { App } from '../../state/context/appContext';
 import { getPlaybackLoopRange } from '../../state/stores/timeNavigationStore';
