@@ -128,7 +128,7 @@ for (const { input, screen } of INPUTS) {
         /is elected/.test(await steps.currentRow.innerText());
       for (let presses = 0; presses < 12 && !(await isElected()); presses++) {
         const before = await steps.currentRow.getAttribute('data-row');
-        await press(conclave.button('Step forward'), 'ArrowRight');
+        await press(conclave.button('Next step'), 'ArrowRight');
         await expect(steps.currentRow).not.toHaveAttribute('data-row', before!);
       }
       await expect(steps.currentRow).toContainText('is elected leader');

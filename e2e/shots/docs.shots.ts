@@ -71,7 +71,7 @@ test('election', async ({ page }) => {
   });
   const current = conclave.details.getByRole('option', { selected: true });
   await expect(current).toBeVisible();
-  while (!(await elected.isVisible())) await conclave.button('Step forward').click();
+  while (!(await elected.isVisible())) await conclave.button('Next step').click();
   await saveAnnotated(page, 'election', [elected, conclave.details.locator('.step-card')]);
 });
 
