@@ -84,7 +84,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     if: 'the successor has not replied',
     lines: ['after a quarter of the reply timeout: show the reply as overdue'],
-    row: '[has|have] no reply yet',
+    row: '[has|have] no reply< from {{target, node}}|> yet',
     caption:
       '{{node, Node}} has no reply from {{target, node}} yet. A watcher replaces a silent leader, but skips any other silent node.',
   },

@@ -38,7 +38,10 @@ const changes = {
       '{{node, Node}} votes for itself and asks the others for their votes. It needs a majority: {{needed}} of {{count}}.',
   },
   VR1: {
-    row: 'refuse[s|] {{peers}}',
+    row: {
+      promised: 'refuse[s|] {{peers}}<: promised to {{promisedTo, node}}|>',
+      other: 'refuse[s|] {{peers}}',
+    },
     caption: {
       by: 'reason',
       promised:
@@ -76,7 +79,7 @@ const changes = {
   },
   VO2: {},
   VO3: {
-    row: '[is|are] elected master',
+    row: '[is|are] elected master by a majority',
     caption:
       '{{node, Node}} has a majority, {{votes}} of {{total}} votes, so it becomes the master and announces this.',
   },
