@@ -22,7 +22,7 @@ export interface ArrowSurroundings {
   readonly pitch: number;
   /** Messages that end at this event or later are in flight. */
   readonly until: number;
-  /** Where arrows end that no row receives. */
+  /** Where the arrows of messages in flight end. */
   readonly endY: number;
   readonly boldEvents: ReadonlySet<number>;
   readonly preferredNode: NodeId | null;
@@ -39,7 +39,6 @@ interface Flight {
 /** An event without a row is drawn between its neighbors, or in its band. */
 function createEventLocator({
   rows,
-  endY,
   getUs,
 }: ArrowSurroundings): (event: number, isEnd: boolean) => number {
   const ends = rows.map(({ until }) => until);
@@ -53,7 +52,7 @@ function createEventLocator({
         isEnd && one !== undefined && one.events.length > 0 && getUs(one.first) === getUs(event),
     );
     if (simultaneous !== undefined) return simultaneous.y;
-    if (row === undefined) return endY;
+    if (row === undefined) return rows.at(-1)?.bottom ?? 0;
     return event >= row.first ? row.y : row.top;
   };
 }

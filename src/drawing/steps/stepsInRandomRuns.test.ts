@@ -72,6 +72,7 @@ function checkArrows(run: RunView, everyEvent: boolean) {
       end: endedBy < 0 ? 'flying' : fate === 'delivered' ? 'delivered' : 'lost',
       y: findRow(sentBy)?.y ?? y,
     });
+    if (end !== 'flying') expect(tip.y).toBeLessThanOrEqual(rows.length * ROW + 8);
     expect(Math.abs(tip.y - (findRow(endedBy)?.y ?? tip.y))).toBeLessThan(ROW / 2);
   }
   const drawn = new Set(arrows.map(({ sent }) => sent));
