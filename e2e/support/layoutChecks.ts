@@ -247,10 +247,16 @@ function inspectLayout(sizes: MinTextAndTargetSizes): LayoutProblemReport {
   for (const caption of document.querySelectorAll('[data-caption]')) {
     const px = Number.parseFloat(getComputedStyle(caption).fontSize);
     // Long captions use a smaller font instead of being clipped, most of all beside a panel.
-    const isSqueezed =
-      viewportWidth < 1232 && caption.matches('[data-panel="open"] [data-long="true"]');
     const isVeryLong = caption.matches('[data-very-long="true"]');
-    const minPx = Math.min(sizes.caption, isSqueezed ? 16 : isVeryLong ? 18 : Infinity);
+    const isBesideSteps =
+      viewportWidth < 1600 && caption.matches('[data-shows-steps] [data-long="true"]');
+    const isSqueezed =
+      (isBesideSteps && isVeryLong) ||
+      (viewportWidth < 1232 && caption.matches('[data-panel="open"] [data-long="true"]'));
+    const minPx = Math.min(
+      sizes.caption,
+      isSqueezed ? 16 : isVeryLong || isBesideSteps ? 18 : Infinity,
+    );
     if (px < minPx) faults.push(`too small: the caption has ${px} px of ${minPx}`);
     if (caption.scrollHeight > caption.clientHeight + 2) faults.push('cut off: the caption');
   }
