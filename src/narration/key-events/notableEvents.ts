@@ -174,6 +174,10 @@ export function isNotableEvent(run: RunView, event: number): boolean {
   );
 }
 
+/** Neighboring events replay together, whereas each message's sending may need a replay of its own. */
+const readEndedMessage = (run: RunView, event: number): AnyMessage =>
+  run.step(event).message ?? run.message(run.trace.messageOf(event));
+
 /**
  * Returns true if a reply or a bookkeeping message changes nothing, because its receiver ignores it
  * or is down. A program's replies are exempt, since ignoring one may be its bug.
@@ -183,9 +187,13 @@ export function isUnusedReply(run: RunView, event: number): boolean {
   const sent = trace.messageOf(event);
   const history = getRunHistory(run);
   if (sent < 0 || algorithm.program !== undefined || history.hasFacts(event)) return false;
-  const message = run.message(sent);
+  const message = readEndedMessage(run, event);
   const shape = algorithm.presentation.messages[message.type]?.(message).shape;
-  if (shape !== 'answer' && shape !== 'grant' && classifyMessage(run, sent) !== BOOKKEEPING)
+  if (
+    shape !== 'answer' &&
+    shape !== 'grant' &&
+    classifyMessage(run, sent, message) !== BOOKKEEPING
+  )
     return false;
   const { fate, to } = trace.sent(sent);
   if (trace.kind(event) !== 'deliver') return trace.kind(event) === 'drop' && fate === 'crashed';
@@ -202,5 +210,7 @@ export function isUnusedReply(run: RunView, event: number): boolean {
 export function endsElectionMessage(run: RunView, event: number): boolean {
   const sent = run.trace.messageOf(event);
   if (sent < 0 || !run.trace.isElectionMessage(sent)) return false;
-  return isNotableEvent(run, event) && !isRoutineMessage(run.algorithm, run.message(sent));
+  return (
+    isNotableEvent(run, event) && !isRoutineMessage(run.algorithm, readEndedMessage(run, event))
+  );
 }
