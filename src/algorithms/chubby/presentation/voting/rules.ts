@@ -38,10 +38,7 @@ const changes = {
       '{{node, Node}} votes for itself and asks the others for their votes. It needs a majority: {{needed}} of {{count}}.',
   },
   VR1: {
-    row: {
-      promised: 'refuse[s|] {{peers}}<: promised to {{promisedTo, node}}|>',
-      other: 'refuse[s|] {{peers}}',
-    },
+    row: 'refuse[s|] {{peers}}',
     caption: {
       by: 'reason',
       promised:
