@@ -116,9 +116,12 @@ for (const { input, screen } of INPUTS) {
           : input === 'touch'
             ? control.tap()
             : control.click();
-      await expect(conclave.leaders).toHaveCount(1);
+      await conclave.expectPlaying(true);
       await press(conclave.button('Pause'), 'Space');
       await conclave.expectPlaying(false);
+      await page.keyboard.press('Home');
+      await conclave.expectMs(0);
+      await skipToNextLeader(conclave);
       await press(conclave.button('Crash leader'), 'c');
       if (input === 'touch') await steps.open();
       else await press(steps.opener, 'Shift+S');
