@@ -20,7 +20,7 @@ export function useStoryLayout(
 ): { readonly layout: StepDiagramLayout; readonly scale: number } | null {
   // The current row is expanded.
   const content = useMemo(() => ({ diagram, current }), [diagram, current]);
-  const boxes = useRowBoxes(sheet, content, '[data-row]');
+  const boxes = useRowBoxes(sheet, content, '[data-row]')?.boxes;
   return useMemo(() => {
     if (!boxes?.width || boxes.byKey.size !== diagram.steps.length + 1) return null;
     const ys = [...boxes.byKey.values()].map(({ top, bottom }) => (top + bottom) / 2);

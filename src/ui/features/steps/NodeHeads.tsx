@@ -9,7 +9,7 @@ import { useRowBoxes } from './useRowBoxes';
 export function NodeHeads(): ReactNode {
   const { session } = useApp();
   const box = useRef<HTMLDivElement>(null);
-  const width = useRowBoxes(box, session.world.ids)?.width ?? 0;
+  const width = useRowBoxes(box, session.world.ids)?.boxes.width ?? 0;
   return (
     <div ref={box} className="steps__heads" aria-hidden>
       <div className="steps__lanes" />

@@ -16,7 +16,6 @@ import { RowDiagram } from './RowDiagram';
 import { getRowKey } from './rowWindow';
 import { StepRows } from './StepRows';
 import { useDiagramLayout } from './useDiagramLayout';
-import { useRowBoxes } from './useRowBoxes';
 import { useRowNavigation } from './useRowNavigation';
 import { useRowScrolling } from './useRowScrolling';
 
@@ -59,8 +58,7 @@ export function StepFigure({
   const list = useRef<HTMLDivElement>(null);
   const navigation = useRowNavigation(until);
   const { shown, rows, currentKey, activeKey, isFollowing } = navigation;
-  const boxes = useRowBoxes(sheet, shown.rows);
-  const layout = useDiagramLayout(shown, boxes, focusEvent);
+  const { boxes, layout } = useDiagramLayout(sheet, shown, focusEvent);
   const { topKey, onScroll } = useRowScrolling(scroller, {
     boxes,
     currentKey,

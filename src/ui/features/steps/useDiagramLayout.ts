@@ -1,4 +1,5 @@
-/** Lays out the diagram for the measured rows. */
+/** Measures the rows, and lays out the diagram for them. */
+import type { RefObject } from 'react';
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import type { PlacedRow, StepDiagramLayout } from '../../../drawing/steps/diagramTypes';
@@ -6,28 +7,44 @@ import { layoutStepDiagram } from '../../../drawing/steps/layoutStepDiagram';
 import { isBand } from '../../../narration/steps/stepRows';
 import { useApp } from '../../state/context/appContext';
 import { getRowKey } from './rowWindow';
+import { useRowBoxes } from './useRowBoxes';
 import type { RowBoxes } from './useRowBoxes';
 import type { ShownRows } from './useRowWindow';
 
-/** Returns null until the rows have been measured. */
+/** Both are null until the rows have been measured. */
+interface MeasuredDiagram {
+  readonly boxes: RowBoxes | null;
+  readonly layout: StepDiagramLayout | null;
+}
+
 export function useDiagramLayout(
-  { rows, messages, flightsUntil: until, lastBand }: ShownRows,
-  boxes: RowBoxes | null,
+  sheet: RefObject<HTMLElement | null>,
+  shown: ShownRows,
   focusEvent: number | null,
-): StepDiagramLayout | null {
+): MeasuredDiagram {
   const { session, stores } = useApp();
   const preferredNode = useStore(stores.selection, ({ node }) => node);
+  const { rows, messages, flightsUntil: until, lastBand } = shown;
+  const { revision } = session;
   const lastBandFirst = lastBand?.first ?? null;
-  return useMemo(() => {
-    if (boxes === null || rows.length === 0) return null;
+  const content = useMemo(() => {
     const last = lastBandFirst === null ? [] : [{ first: lastBandFirst, until, waitUs: 0 }];
-    const placed = [...rows, ...last].flatMap((row): readonly PlacedRow[] => {
+    const options = { until, focusEvent, preferredNode };
+    return { run: session, revision, rows: [...rows, ...last], messages, options };
+  }, [session, revision, rows, messages, until, lastBandFirst, focusEvent, preferredNode]);
+  const measured = useRowBoxes(sheet, content);
+  return useMemo(() => {
+    if (measured === null) return { boxes: null, layout: null };
+    const { content: drawn, boxes } = measured;
+    // A changed run may no longer have the rows' events.
+    if (drawn.rows.length === 0 || drawn.revision !== drawn.run.revision)
+      return { boxes, layout: null };
+    const placed = drawn.rows.flatMap((row): readonly PlacedRow[] => {
       const box = boxes.byKey.get(getRowKey(row));
       const events = isBand(row) ? [] : row.events;
       return box ? [{ ...row, ...box, events, y: (box.top + box.bottom) / 2 }] : [];
     });
-    const { width, height } = boxes;
-    const options = { width, height, until, focusEvent, preferredNode };
-    return layoutStepDiagram(session, placed, messages, options);
-  }, [session, rows, messages, until, lastBandFirst, boxes, focusEvent, preferredNode]);
+    const options = { ...drawn.options, width: boxes.width, height: boxes.height };
+    return { boxes, layout: layoutStepDiagram(drawn.run, placed, drawn.messages, options) };
+  }, [measured]);
 }

@@ -29,28 +29,35 @@ function measure(sheet: HTMLElement, lanes: string): RowBoxes {
   };
 }
 
-const identify = (boxes: RowBoxes | null): string =>
-  JSON.stringify(boxes && { ...boxes, byKey: [...boxes.byKey] });
+export interface MeasuredRows<Content> {
+  /** What the sheet showed when it was measured. Drawing this instead of the latest content saves a drawing with outdated boxes. */
+  readonly content: Content;
+  readonly boxes: RowBoxes;
+}
+
+const identify = (boxes: RowBoxes): string => JSON.stringify({ ...boxes, byKey: [...boxes.byKey] });
 
 /** Measures again when `content` changes, and when the sheet is resized. `lanes` selects an element as wide as the diagram. */
-export function useRowBoxes(
+export function useRowBoxes<Content>(
   sheet: RefObject<HTMLElement | null>,
-  content: object,
+  content: Content,
   lanes = '.steps__lanes',
-): RowBoxes | null {
-  const [boxes, setBoxes] = useState<RowBoxes | null>(null);
+): MeasuredRows<Content> | null {
+  const [measured, setMeasured] = useState<MeasuredRows<Content> | null>(null);
   useLayoutEffect(() => {
-    void content;
     const element = sheet.current;
     if (element === null) return undefined;
     const update = (): void => {
-      const next = measure(element, lanes);
-      setBoxes((old) => (identify(old) === identify(next) ? old : next));
+      const boxes = measure(element, lanes);
+      setMeasured((old) => {
+        if (old === null || identify(old.boxes) !== identify(boxes)) return { content, boxes };
+        return old.content === content ? old : { content, boxes: old.boxes };
+      });
     };
     update();
     const observer = new ResizeObserver(update);
     observer.observe(element);
     return () => observer.disconnect();
   }, [sheet, content, lanes]);
-  return boxes;
+  return measured;
 }
