@@ -7,11 +7,15 @@ import { useEffect, useState } from 'react';
  */
 const FRAMES_BEFORE_LOADING = 3;
 
+/** Shared, so that a component that mounts later does not wait again. */
+let paintedFrames = 0;
+
 /** False for the page's first frames, so that loading code does not delay them. */
 export function useHasPainted(): boolean {
-  const [frames, setFrames] = useState(0);
+  const [frames, setFrames] = useState(paintedFrames);
   const hasPainted = frames >= FRAMES_BEFORE_LOADING;
   useEffect(() => {
+    paintedFrames = Math.max(paintedFrames, frames);
     if (hasPainted) return undefined;
     const request = requestAnimationFrame(() => setFrames(frames + 1));
     return () => cancelAnimationFrame(request);

@@ -13,7 +13,7 @@ import {
   useIsStoryShown,
 } from '../../state/context/currentMode';
 import { ClusterStage } from '../../features/stage/Stage';
-import { StageTextAlternative } from '../../features/stage/StageTextAlternative';
+import { LazyTextAlternative } from '../../features/stage/LazyTextAlternative';
 import { LeaderBar } from '../../features/leader-bar/LeaderBar';
 import { Caption } from '../../features/caption/Caption';
 import { useCaption } from '../../features/caption/useCaption';
@@ -286,9 +286,9 @@ function ClusterView(): ReactNode {
   useStore(stores.player, (state) => state.opened);
   return (
     <div className="page__stage">
-      <SectionBoundary name="stage" fallbackContent={<SafeTextAlternative seen />}>
+      <SectionBoundary name="stage" fallbackContent={<LazyTextAlternative visible />}>
         <ClusterStage banner={<BannerSlot hasBug={session.algorithm.bug !== undefined} />} />
-        <SafeTextAlternative />
+        <LazyTextAlternative />
       </SectionBoundary>
     </div>
   );
@@ -316,17 +316,6 @@ function Cluster(): ReactNode {
         <ToastNotices />
       </ErrorBoundary>
     </>
-  );
-}
-
-/**
- * Describes the cluster in text. If `seen` is true, the text is visible and replaces the drawing.
- */
-function SafeTextAlternative({ seen = false }: { readonly seen?: boolean }): ReactNode {
-  return (
-    <ErrorBoundary fallback={() => null}>
-      <StageTextAlternative visible={seen} />
-    </ErrorBoundary>
   );
 }
 
