@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import type { Scenario } from '../../scenario/types';
 import { buildStageScene } from '../buildScene';
+import { chooseLessonNodeLayout } from '../layout/chooseLessonNodeLayout';
 import { createTestSession, createTestViewOptions } from '../testing/fixtures';
 
 const SCENARIO: Partial<Scenario> = {
@@ -56,4 +57,17 @@ it('shows the votes that waited for a disk write', async () => {
   run.seekUs(5500);
   const { logs } = buildStageScene(run, createTestViewOptions());
   expect(logs?.votes).toEqual(['Votes for n1 in term 4', 'Yes: n1, n2, n5', 'No: n3']);
+});
+
+it.each([
+  [496, 346, 'beside'],
+  [335, 340, 'below'],
+  [320, 216, 'beside'],
+])('is whole in a lesson of %i × %i, %s the cluster', async (width, height, place) => {
+  const view = createTestViewOptions({ width, height, chooseLayout: chooseLessonNodeLayout });
+  const logs = buildStageScene(await createTestSession(SCENARIO), view).logs!;
+  expect(logs.indexes).toEqual([1, 2, 3, 4]);
+  expect(logs.cluster.width < width ? 'beside' : 'below').toBe(place);
+  expect(logs.x + logs.columns * logs.cellWidth).toBeLessThanOrEqual(width);
+  expect(logs.y + logs.rows.length * logs.rowHeight).toBeLessThanOrEqual(height);
 });

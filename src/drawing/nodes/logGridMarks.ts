@@ -11,15 +11,28 @@ import type { LogGridLayout, LogGridMark, StageViewOptions } from '../types';
 const MAX_COLUMNS = 12;
 const MIN_COLUMNS = 4;
 const [MIN_CELL_SIZE, MAX_CELL_SIZE] = [19, 32];
-/** Space for the lines about the votes. */
-const [VOTES_WIDTH, VOTES_HEIGHT] = [190, 3 * LABEL_LINE_HEIGHT];
-const [MIN_CLUSTER_WIDTH, MIN_CLUSTER_HEIGHT] = [330, 200];
+const VOTES_HEIGHT = 3 * LABEL_LINE_HEIGHT;
 const ROW_GAP = 4;
 const MARGIN = 12;
 /** Replies to a candidate are looked for among this many messages after its requests. */
 const MAX_SENDS_SEARCHED = 200;
 
 type ViewSize = Pick<StageViewOptions, 'width' | 'height'>;
+
+/**
+ * The least room for the lines about the votes and for the cluster, a cell's width below the cluster, and the
+ * grid's largest share of the width beside it.
+ */
+const ROOMY = {
+  votesWidth: 190,
+  clusterWidth: 330,
+  clusterHeight: 200,
+  cellWidth: 21,
+  share: 0.46,
+};
+/** A lesson's question may need the logs, so they take room from the cluster before they are left out. */
+const TIGHT = { ...ROOMY, votesWidth: 160, clusterWidth: 290, clusterHeight: 140, cellWidth: 19 };
+const HALVED = { ...TIGHT, clusterWidth: 140, share: 0.55 };
 
 interface GridShape {
   readonly rows: number;
@@ -29,19 +42,20 @@ interface GridShape {
   readonly votesRowWidth: number;
   /** A cell's width divided by its height. */
   readonly ratio: number;
+  readonly least: typeof ROOMY;
 }
 
 function placeBeside(shape: GridShape, { width, height }: ViewSize): LogGridLayout | null {
-  const { rows, columns, nameWidth, ratio } = shape;
-  const free = Math.min(width * 0.46, width - MIN_CLUSTER_WIDTH) - MARGIN;
+  const { rows, columns, nameWidth, ratio, least } = shape;
+  const free = Math.min(width * least.share, width - least.clusterWidth) - MARGIN;
   const cellHeight = Math.min(
     MAX_CELL_SIZE,
     (free - nameWidth) / columns / ratio,
     (height - 2 * LABEL_LINE_HEIGHT - VOTES_HEIGHT) / rows - ROW_GAP,
   );
-  if (cellHeight < MIN_CELL_SIZE || free < VOTES_WIDTH) return null;
+  if (cellHeight < MIN_CELL_SIZE || free < least.votesWidth) return null;
   const [cellWidth, rowHeight] = [cellHeight * ratio, cellHeight + ROW_GAP];
-  const left = width - Math.max(VOTES_WIDTH, nameWidth + columns * cellWidth) - MARGIN;
+  const left = width - Math.max(least.votesWidth, nameWidth + columns * cellWidth) - MARGIN;
   const y = (height - rows * rowHeight + LABEL_LINE_HEIGHT - VOTES_HEIGHT) / 2;
   return {
     left,
@@ -59,16 +73,16 @@ function placeBeside(shape: GridShape, { width, height }: ViewSize): LogGridLayo
 
 /** The votes go to the right of a short log. */
 function placeBelow(shape: GridShape, { width, height }: ViewSize): LogGridLayout | null {
-  const { rows, columns, nameWidth, ratio } = shape;
+  const { rows, columns, nameWidth, ratio, least } = shape;
   const [cellHeight, rowHeight] = [MIN_CELL_SIZE, MIN_CELL_SIZE + 1];
-  const cellWidth = (MIN_CELL_SIZE + 2) * ratio;
+  const cellWidth = least.cellWidth * ratio;
   const gridWidth = nameWidth + columns * cellWidth;
-  const totalWidth = gridWidth + MARGIN + VOTES_WIDTH;
+  const totalWidth = gridWidth + MARGIN + least.votesWidth;
   const areVotesBeside = totalWidth <= width;
   const areVotesInRow = !areVotesBeside && shape.votesRowWidth <= width;
   const [votesWidth, votesHeight] = areVotesInRow
     ? [shape.votesRowWidth, LABEL_LINE_HEIGHT]
-    : [VOTES_WIDTH, VOTES_HEIGHT];
+    : [least.votesWidth, VOTES_HEIGHT];
   const left = (width - (areVotesBeside ? totalWidth : Math.max(gridWidth, votesWidth))) / 2;
   const gridHeight = rows * rowHeight;
   const y =
@@ -76,7 +90,7 @@ function placeBelow(shape: GridShape, { width, height }: ViewSize): LogGridLayou
     ROW_GAP -
     (areVotesBeside ? Math.max(gridHeight, VOTES_HEIGHT) : gridHeight + votesHeight);
   const cluster = { width, height: y - LABEL_LINE_HEIGHT };
-  if (left < 0 || cluster.height < MIN_CLUSTER_HEIGHT) return null;
+  if (left < 0 || cluster.height < least.clusterHeight) return null;
   const votesAt = areVotesBeside
     ? { x: left + gridWidth + MARGIN, y }
     : { x: left, y: y + gridHeight };
@@ -100,7 +114,7 @@ function placeBelow(shape: GridShape, { width, height }: ViewSize): LogGridLayou
  */
 export function layOutLogGrid(
   { algorithm, scenario, commands, world }: RunView,
-  view: ViewSize,
+  view: ViewSize & Pick<StageViewOptions, 'chooseLayout'>,
 ): LogGridLayout | null {
   const { logs, layout } = algorithm.presentation;
   const { ids } = world;
@@ -116,8 +130,16 @@ export function layOutLogGrid(
   const ratio = logs.unit === 'epoch' ? 1.5 : 1;
   const votesRowWidth =
     nameWidth + estimateTextWidth(`Votes for in term 10 Yes: No: ${ids.join(', ')}`, 14, true);
-  const shape = { rows: ids.length, columns, nameWidth, votesRowWidth, ratio };
-  return placeBeside(shape, view) ?? placeBelow(shape, view);
+  const shape = { rows: ids.length, columns, nameWidth, votesRowWidth, ratio, least: ROOMY };
+  if (view.chooseLayout === undefined) return placeBeside(shape, view) ?? placeBelow(shape, view);
+  const tight = { ...shape, least: TIGHT };
+  return (
+    placeBeside(shape, view) ??
+    placeBeside(tight, view) ??
+    placeBelow(shape, view) ??
+    placeBelow(tight, view) ??
+    placeBeside({ ...shape, least: HALVED }, view)
+  );
 }
 
 /** Says who has granted and who has refused a vote in the latest election. */
