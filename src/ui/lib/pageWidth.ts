@@ -24,13 +24,27 @@ export function getPageWidthAdjustedForTextSize(): number {
   return window.innerWidth / getTextScale();
 }
 
+/** The size classes that select the page's grid. */
+export interface PageSize {
+  readonly width: 'phone' | 'medium' | 'wide';
+  /** `short` is a phone in landscape, or a laptop at 200% zoom. */
+  readonly height: 'short' | 'low' | 'medium' | 'tall';
+}
+
+/** Takes the size in px at the default text size. */
+export function classifyPageSize(width: number, height: number): PageSize {
+  const isShort = height < 480 && width > height;
+  return {
+    width: width < 640 ? 'phone' : width < 1024 ? 'medium' : 'wide',
+    height: isShort ? 'short' : height < 700 ? 'low' : height < 768 ? 'medium' : 'tall',
+  };
+}
+
 /**
  * True on a phone in either orientation, or when large text makes the page effectively that small.
  */
 export function isSmallPage(): boolean {
-  return getPageWidthAdjustedForTextSize() < 640 || isLandscapePhone();
-}
-
-function isLandscapePhone(): boolean {
-  return getPageWidthAdjustedForTextSize() >= 640 && window.innerHeight / getTextScale() < 480;
+  const scale = getTextScale();
+  const { width, height } = classifyPageSize(window.innerWidth / scale, window.innerHeight / scale);
+  return width === 'phone' || height === 'short';
 }

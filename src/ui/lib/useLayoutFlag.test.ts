@@ -15,6 +15,7 @@ function findAll(extension: string, pattern: RegExp): string[] {
 
 /** Nothing inside these elements animates. For any other element, use `useLayoutFlag`. */
 const STILL_ELEMENTS = [
+  "&[data-scene='answer'] .lesson__body > ",
   '.act-menu__title',
   '.answer-field__option',
   '.choice',
@@ -25,6 +26,8 @@ const STILL_ELEMENTS = [
   '.lesson__head',
   '.menu-popover',
   '.menu:not(.menu--algorithms)',
+  '.next',
+  '.page__actions',
   '.scorm-bar .note',
   '.stage-hint',
   '.step-controls',
@@ -43,6 +46,6 @@ it('uses :has() only on elements in which nothing animates', () => {
 
 it('sets exactly the layout flags that the style sheets read', () => {
   const flags = findAll('.tsx', /(?<=useLayoutFlag\(\s*')[\w-]+/g);
-  expect(flags).toContain('steps');
+  expect(flags).toContain('quiz-step');
   expect(findAll('.css', /(?<=\[data-shows-)[\w-]+/g)).toEqual(flags);
 });

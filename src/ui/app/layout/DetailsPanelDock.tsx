@@ -7,6 +7,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
+import { useIsSidePanelOpen } from '../../state/context/sidePanel';
 import { isLessonPanelOpen, isEditingLesson } from '../../state/stores/lessonStore';
 import { Button } from '../../components/Button';
 import { SectionBoundary } from '../../components/ErrorBoundary';
@@ -47,12 +48,12 @@ export function DetailsPanelDock(): ReactNode {
   const { t } = useTranslation();
   const panel = useStore(stores.view, (state) => state.panel);
   const hasPainted = useHasPainted();
+  const isCovered = useIsSidePanelOpen();
   const close = (): void => setInspectorOpen(app, false);
   useLayoutFlag('inspector', panel !== null);
-  useLayoutFlag('steps', panel === 'steps');
   if (panel === null) return null;
   return (
-    <aside className="panel" data-tab={panel} aria-label={t('app.panels')}>
+    <aside className="panel" data-tab={panel} hidden={isCovered} aria-label={t('app.panels')}>
       <SectionBoundary name="panel" onClose={close}>
         <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
           {hasPainted && (
@@ -80,8 +81,6 @@ export function LessonPanelSlot(): ReactNode {
   const isCovered = useStore(stores.view, ({ panel }) => panel !== null);
   const isShown = useStore(stores.lesson, isLessonPanelOpen);
   const isEditing = useStore(stores.lesson, isEditingLesson);
-  useLayoutFlag('lesson-panel', isShown && !isCovered && !isEditing);
-  useLayoutFlag('lesson-editor', isShown && !isCovered && isEditing);
   if (!isShown) return null;
   const close = (): void =>
     isEditing ? stores.lesson.setState({ writing: false }) : app.router.returnToSimulate();

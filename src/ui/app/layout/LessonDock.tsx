@@ -6,6 +6,7 @@ import { LessonPlayerPanel } from '../../features/lesson/player/LessonPlayerPane
 import { isHomework, isStudentHomework } from '../../features/lesson/control/sceneDisplayRules';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
+import './grids/lessonGrids.css';
 
 export function LessonDock(): ReactNode {
   const active = useStore(useApp().stores.lesson, (state) => state.active);

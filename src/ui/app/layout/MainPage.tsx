@@ -3,15 +3,9 @@ import { CircleQuestionMark } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { LoadError } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { AppContext, useApp } from '../../state/context/appContext';
-import {
-  useComparison,
-  useIsCounterexample,
-  useIsEditorOpen,
-  useIsStoryShown,
-} from '../../state/context/currentMode';
+import { useComparison, useIsCounterexample } from '../../state/context/currentMode';
 import { ClusterStage } from '../../features/stage/Stage';
 import { LazyTextAlternative } from '../../features/stage/LazyTextAlternative';
 import { LeaderBar } from '../../features/leader-bar/LeaderBar';
@@ -20,7 +14,6 @@ import { useCaption } from '../../features/caption/useCaption';
 import { FaultButtons } from '../../features/actions/FaultButtons';
 import { CrashPage } from './CrashPage';
 import { useIsSidePanelOpen } from '../../state/context/sidePanel';
-import { useIsPanelOpen } from '../../state/context/useIsPanelOpen';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { StepsButton } from './StepsButton';
@@ -53,10 +46,12 @@ import { RunToolbar } from './RunToolbar';
 import { TopBar } from './TopBar';
 import { PlaybackBar } from '../../features/playback/PlaybackBar';
 import { openProgramEditor } from '../../state/actions/editorActions';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import type { App } from '../../state/context/appContext';
 import type { AppId } from '../../state/context/routerTypes';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
+import type { PageLayout, PageState } from './choosePageLayout';
+import { choosePageLayout } from './choosePageLayout';
+import { usePageState } from './usePageState';
 import { QuizDock, QuizTab } from './QuizDock';
 
 interface MainPageProps {
@@ -77,45 +72,51 @@ export function MainPage({ router, topBar }: MainPageProps): ReactNode {
 function ShownPage({ id, topBar }: { readonly id: AppId; readonly topBar: ReactNode }): ReactNode {
   const app = useApp();
   const comparison = useComparison();
-  const loadError = useStore(pageStore, (state) => state.loadError);
-  const index = useStore(pageStore, (state) => (loadError === null ? state.index : null));
-  const isCompared = comparison !== null && loadError === null && index === null;
-  const isStory = useIsStoryShown() && loadError === null;
-  const isPresenting = useStore(pageStore, (state) => state.present);
-  const isCode = useIsEditorOpen() && loadError === null && !isPresenting;
+  const index = useStore(pageStore, (state) => state.index);
+  const state = usePageState();
+  const layout = choosePageLayout(state);
+  const { grid } = layout;
   return (
     <ErrorBoundary fallback={(retry, error) => <CrashPage onRetry={retry} error={error} />}>
-      <AppContext value={isCompared ? comparison.combinedApp : app}>
-        {id === 'branch' && (
-          <SectionBoundary name="title">
-            <LazyBoundary>
-              <LazyBranchBar />
-            </LazyBoundary>
-          </SectionBoundary>
-        )}
-        <div className="app">
-          <SectionBoundary name="title">
-            {topBar ?? <TopBar showsTitle={index === null} />}
-          </SectionBoundary>
-          {index !== null ? (
-            <IndexPage view={index} />
-          ) : isCompared ? (
-            <LazyBoundary>
-              <LazyComparisonPage
-                key={id}
-                lessonPanel={<LessonPanelSlot />}
-                presentationControls={<PresentationControls />}
-              />
-            </LazyBoundary>
-          ) : isStory ? (
-            <LazyBoundary>
-              <LazyStoryPage presentationControls={<PresentationControls />} />
-            </LazyBoundary>
-          ) : isCode ? (
-            <CodePageSlot />
-          ) : (
-            <SingleRunLayout key={id} trouble={loadError} />
+      <AppContext value={grid === 'comparison' && comparison ? comparison.combinedApp : app}>
+        <div className="app-frame">
+          {id === 'branch' && (
+            <SectionBoundary name="title">
+              <LazyBoundary>
+                <LazyBranchBar isPresented={state.isPresenting} />
+              </LazyBoundary>
+            </SectionBoundary>
           )}
+          <div
+            className="app"
+            data-grid={grid}
+            data-navigation={layout.navigation}
+            data-top-bar={layout.topBar}
+            data-scene={state.scene?.kind}
+          >
+            <SectionBoundary name="title">
+              {topBar ?? <TopBar showsTitle={grid !== 'list'} />}
+            </SectionBoundary>
+            {grid === 'list' && index !== null ? (
+              <IndexPage view={index} />
+            ) : grid === 'comparison' ? (
+              <LazyBoundary>
+                <LazyComparisonPage
+                  key={id}
+                  lessonPanel={<LessonPanelSlot />}
+                  presentationControls={<PresentationControls />}
+                />
+              </LazyBoundary>
+            ) : grid === 'story' ? (
+              <LazyBoundary>
+                <LazyStoryPage presentationControls={<PresentationControls />} />
+              </LazyBoundary>
+            ) : grid === 'code' ? (
+              <CodePageSlot />
+            ) : (
+              <RunPage key={id} state={state} layout={layout} />
+            )}
+          </div>
         </div>
         <OpenDialog isSidePanel={false} />
       </AppContext>
@@ -128,32 +129,44 @@ function ShownPage({ id, topBar }: { readonly id: AppId; readonly topBar: ReactN
 
 function IndexPage({ view }: { readonly view: IndexView }): ReactNode {
   return (
-    <main key={view} className="index-page">
-      <SectionBoundary name="trouble">
-        <LazyBoundary>
-          {view === 'teach' ? (
-            <LazyTeachPage />
-          ) : view === 'grade' ? (
-            <LazyGradingPage />
-          ) : (
-            <LazyLearnPage showsPractice={view === 'practice'} />
-          )}
-        </LazyBoundary>
-      </SectionBoundary>
+    <>
+      <main key={view} className="index-page">
+        <SectionBoundary name="trouble">
+          <LazyBoundary>
+            {view === 'teach' ? (
+              <LazyTeachPage />
+            ) : view === 'grade' ? (
+              <LazyGradingPage />
+            ) : (
+              <LazyLearnPage showsPractice={view === 'practice'} />
+            )}
+          </LazyBoundary>
+        </SectionBoundary>
+      </main>
       <ToastNotices />
-    </main>
+    </>
   );
 }
 
-/** Shows a single cluster, or the error page if a link or file could not be opened. */
-function SingleRunLayout({
-  trouble: loadError,
-}: {
-  readonly trouble: LoadError | null;
-}): ReactNode {
+interface RunPageProps {
+  readonly state: PageState;
+  readonly layout: PageLayout;
+}
+
+/** Fills the grid's slots with a single cluster, or with the error page if a link or file could not be opened. */
+function RunPage({ state: { scene, isPresenting }, layout }: RunPageProps): ReactNode {
   const isQuiz = useIsQuizOpen();
+  const loadError = useStore(pageStore, (state) => state.loadError);
+  const messages = useStore(useApp().stores.view, (state) => state.messages);
   return (
-    <PageLayout>
+    <div
+      className="page"
+      data-panel={layout.hasPanel ? 'open' : 'closed'}
+      data-notices={layout.notices}
+      data-captioned={layout.hasCaption}
+      data-messages={messages}
+      data-present={isPresenting}
+    >
       {loadError === null && (
         <SectionBoundary name="toolbar">
           <RunToolbar />
@@ -161,7 +174,7 @@ function SingleRunLayout({
       )}
       <main className="page__main">
         {loadError === null ? (
-          <Cluster />
+          <Cluster hasBanner={!scene?.statesBug} />
         ) : (
           <SectionBoundary name="trouble">
             <LoadErrorPage trouble={loadError} />
@@ -171,19 +184,23 @@ function SingleRunLayout({
       <EditCodeButton />
       {loadError === null && (
         <>
-          {!isQuiz && <LessonPanelSlot />}
-          {isQuiz ? <QuizDock /> : <DetailsPanelDock />}
-          <OpenDialog isSidePanel />
+          <div className="page__side">
+            {!isQuiz && <LessonPanelSlot />}
+            {isQuiz ? <QuizDock /> : <DetailsPanelDock />}
+            <OpenDialog isSidePanel />
+            <ErrorBoundary fallback={() => null}>
+              <ToastNotices />
+            </ErrorBoundary>
+          </div>
+          <Playback>
+            <QuizTab />
+            {!isQuiz && <StepsButton />}
+            {!isQuiz && <DetailsPanelTab />}
+          </Playback>
         </>
       )}
-      {loadError === null && (
-        <Playback>
-          <QuizTab />
-          {!isQuiz && <StepsButton />}
-          {!isQuiz && <DetailsPanelTab />}
-        </Playback>
-      )}
-    </PageLayout>
+      <PresentationControls />
+    </div>
   );
 }
 
@@ -208,33 +225,8 @@ function Playback({ children }: { readonly children?: ReactNode }): ReactNode {
   );
 }
 
-/** Exposes the view state that affects layout as data attributes for CSS. */
-function PageLayout({ children }: { readonly children: ReactNode }): ReactNode {
-  const { stores } = useApp();
-  const [hasPanel, hasSidePanel] = [useIsPanelOpen(), useIsSidePanelOpen()];
-  const lessonLayout = useLessonLayout();
-  const messages = useStore(stores.view, (state) => state.messages);
-  const present = useStore(pageStore, (state) => state.present);
-  useLayoutFlag('panel', hasPanel || hasSidePanel);
-  useLayoutFlag('lesson', lessonLayout !== undefined);
-  useLayoutFlag('focused-lesson', lessonLayout === 'focused');
-  return (
-    <div
-      className="page"
-      data-panel={hasPanel || hasSidePanel ? 'open' : 'closed'}
-      data-messages={messages}
-      data-present={present}
-      data-lesson-layout={lessonLayout}
-    >
-      {children}
-      <PresentationControls />
-    </div>
-  );
-}
-
 function PresentationControls(): ReactNode {
   const present = useStore(pageStore, (state) => state.present);
-  useLayoutFlag('presentation', present);
   if (!present) return null;
   return (
     <SectionBoundary name="present">
@@ -281,27 +273,29 @@ function BannerSlot({ hasBug }: { readonly hasBug: boolean }): ReactNode {
   );
 }
 
-function ClusterView(): ReactNode {
+function ClusterView({ hasBanner = true }: { readonly hasBanner?: boolean }): ReactNode {
   const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
   return (
     <div className="page__stage">
       <SectionBoundary name="stage" fallbackContent={<LazyTextAlternative visible />}>
-        <ClusterStage banner={<BannerSlot hasBug={session.algorithm.bug !== undefined} />} />
+        <ClusterStage
+          banner={hasBanner && <BannerSlot hasBug={session.algorithm.bug !== undefined} />}
+        />
         <LazyTextAlternative />
       </SectionBoundary>
     </div>
   );
 }
 
-/** The cluster view with its caption and notices. */
-function Cluster(): ReactNode {
+/** The cluster view with its caption. */
+function Cluster({ hasBanner }: { readonly hasBanner: boolean }): ReactNode {
   const isQuiz = useIsQuizOpen();
   const { session, stores } = useApp();
   useStore(stores.player, (state) => state.opened);
   return (
     <>
-      <ClusterView />
+      <ClusterView hasBanner={hasBanner} />
       <div className="caption-row">
         <SectionBoundary name="caption">
           <CaptionAndActions />
@@ -312,9 +306,6 @@ function Cluster(): ReactNode {
           <ScenarioHintNotifier />
         </ErrorBoundary>
       )}
-      <ErrorBoundary fallback={() => null}>
-        <ToastNotices />
-      </ErrorBoundary>
     </>
   );
 }
@@ -361,8 +352,8 @@ function OpenDialog({ isSidePanel }: { readonly isSidePanel: boolean }): ReactNo
     <ErrorBoundary
       key={dialog}
       fallback={(retry) => (
-        <div className="notices">
-          <div className="notice notice--alert" role="alert">
+        <div className="notices notices--floating">
+          <div className="floating notice notice--alert" role="alert">
             <p>{t('part.failed', { part: t('part.dialog') })}</p>
             <Button variant="outlined" onPress={retry}>
               {t('part.again')}

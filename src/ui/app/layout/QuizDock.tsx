@@ -7,6 +7,7 @@ import { LazyBoundary } from '../../components/LazyBoundary';
 import { ActionButton } from '../../features/actions/ActionButton';
 import { hasQuiz, LazyQuizPanel } from '../../features/quiz/quizLauncher';
 import { useApp } from '../../state/context/appContext';
+import { useIsSidePanelOpen } from '../../state/context/sidePanel';
 import { isPlainMode } from '../../state/modes/modeTransitions';
 import { closeQuiz, useIsQuizOpen } from '../../state/stores/quizStore';
 import { isScormPackage } from '../../lib/detectHosting';
@@ -35,8 +36,9 @@ export function QuizTab(): ReactNode {
 
 export function QuizDock(): ReactNode {
   const { t } = useTranslation();
+  const isCovered = useIsSidePanelOpen();
   return (
-    <aside className="panel panel--quiz" aria-label={t('button.quizMe')}>
+    <aside className="panel panel--quiz" hidden={isCovered} aria-label={t('button.quizMe')}>
       <SectionBoundary name="panel" onClose={closeQuiz}>
         <LazyBoundary>
           <LazyQuizPanel />

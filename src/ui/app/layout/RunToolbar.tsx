@@ -11,12 +11,10 @@ import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 export function RunToolbar(): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
-  useLayoutFlag('toolbar');
   const renderButton = (action: 'scenarios' | 'setup' | 'whatIf' | 'present'): ReactNode => (
     <ActionButton
       action={action}

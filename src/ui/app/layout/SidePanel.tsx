@@ -5,7 +5,6 @@ import { useStore } from 'zustand';
 import { useKeepFocusInside } from '../../lib/useKeepFocusInside';
 import { useApp } from '../../state/context/appContext';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 interface Props {
   readonly label: string;
@@ -19,7 +18,6 @@ export function SidePanel({ label, children }: Props): ReactNode {
   const [opener] = useState(document.activeElement);
   useStore(stores.player, (state) => state.opened);
   useKeepFocusInside(panel);
-  useLayoutFlag('side-panel');
   useEffect(() => {
     if (!panel.current?.contains(document.activeElement)) panel.current?.focus();
     // A tab of the details panel needs this place.

@@ -4,17 +4,15 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { Button } from '../../components/Button';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import { getActionShortcut } from '../../state/actions/pageActions';
 import { useApp } from '../../state/context/appContext';
 import { describeBranch } from './describeBranch';
 import { returnFromBranch } from '../../state/actions/branchActions';
 import './branchBar.css';
 
-export function BranchBar(): ReactNode {
+export function BranchBar({ isPresented }: { readonly isPresented: boolean }): ReactNode {
   const app = useApp();
   useStore(app.stores.branch);
-  useLayoutFlag('branch');
   const heading = useRef<HTMLHeadingElement>(null);
   // The button that led here is gone.
   useEffect(() => {
@@ -24,7 +22,7 @@ export function BranchBar(): ReactNode {
   if (branch === null) return null;
   const shortcut = getActionShortcut('leaveBranch');
   return (
-    <section className="branch-bar" aria-label={branch.title}>
+    <section className="branch-bar" data-present={isPresented} aria-label={branch.title}>
       <div className="branch-bar__title">
         <h2 ref={heading} tabIndex={-1} aria-describedby="branch-origin branch-warning">
           <GitBranch size="1em" aria-hidden />

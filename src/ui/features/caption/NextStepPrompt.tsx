@@ -18,7 +18,6 @@ import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/le
 import type { OnboardingPrompt } from './onboardingPrompts';
 import { getCurrentOnboardingPrompt } from './onboardingPrompts';
 import { Button } from '../../components/Button';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import { getActiveApp } from '../../state/context/currentMode';
 
 export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | null }): ReactNode {
@@ -38,8 +37,6 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
     session.scenario.branch !== undefined
       ? null
       : getCurrentOnboardingPrompt(done, session, unfinishedLesson !== null);
-  useLayoutFlag('remedy', !inLesson && end !== null);
-  useLayoutFlag('invitation', invitation !== null);
 
   if (inLesson) return <div className="next" />;
   if (end !== null) {

@@ -15,7 +15,6 @@ import { MAX_LABELED_CLUSTERS } from '../../../drawing/leader-bar/comparisonSumm
 import { Button } from '../../components/Button';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { LazyBoundary } from '../../components/LazyBoundary';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import type { ActiveComparison } from '../../state/context/appContext';
 import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
@@ -63,9 +62,6 @@ export function ComparisonPage({
   const now = useComparison();
   const present = useStore(pageStore, (state) => state.present);
   const hasLesson = useStore(useApp().stores.lesson, isLessonPanelOpen);
-  useLayoutFlag('comparison');
-  useLayoutFlag('lesson', hasLesson);
-  useLayoutFlag('focused-lesson', hasLesson && !present);
   if (now === null) return null;
   return (
     <div

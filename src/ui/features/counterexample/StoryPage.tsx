@@ -27,7 +27,6 @@ import { useExplanation } from './useExplanation';
 import { useStoryPlayback } from './useStoryPlayback';
 import { useStoryPosition } from './useStoryPosition';
 import { VersionSwitch } from './VersionSwitch';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import './storyPage.css';
 
 /** Returns a function that shows the usual layout, by default with its usual panel. */
@@ -109,7 +108,6 @@ export function StoryPage(props: { readonly presentationControls: ReactNode }): 
   const messages = useStore(useApp().stores.view, (state) => state.messages);
   const present = useStore(pageStore, (state) => state.present);
   const leave = useLeaveStory();
-  useLayoutFlag('story');
   return (
     <div className="page page--story" data-messages={messages} data-present={present}>
       <main className="story">

@@ -1,4 +1,4 @@
-/** Stacks the app's toast notices. The stylesheet places them where they cover no node. */
+/** Stacks the app's toast notices. Each page gives them a slot. */
 import { X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
@@ -11,13 +11,12 @@ import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
 import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { Button } from '../../components/Button';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 /** Wall-clock time after which a notice that needs no response is dismissed automatically. */
 const DONE_MS = 5000;
 const INFO_MS = 12_000;
 /**
- * Below this page width, notifications cover the leader bar, so all except alerts close
+ * Below this page width, notifications take room from the cluster, so all except alerts close
  * automatically.
  */
 const NARROW_PAGE_PX = 1024;
@@ -30,7 +29,6 @@ export function ToastNotices({
 }): ReactNode {
   const { t } = useTranslation();
   const notices = useStore(noticeStore, (state) => state.notices);
-  useLayoutFlag('notice', notices.length > 0);
   if (useStore(pageStore, (state) => state.present) !== isPresented) return null;
   return (
     <div className="notices" role="log" aria-label={t('notice.region')}>

@@ -43,7 +43,6 @@ function Content({ quiz }: { readonly quiz: Quiz }): ReactNode {
   const { t } = useTranslation();
   const view = useStore(quiz.view);
   const { streak, best, answered } = useStore(quiz.score);
-  useLayoutFlag('quiz');
   useLayoutFlag('quiz-question', view.phase === 'asking');
   useLayoutFlag('quiz-step', view.phase !== 'paused' && view.phase !== 'done');
   return (

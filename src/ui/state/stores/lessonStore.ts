@@ -32,6 +32,26 @@ export interface LessonInstance {
   readonly misses?: SceneResponses;
 }
 
+/** What a lesson's scene needs of the page. */
+export interface SceneLayout {
+  /** `question` is unanswered, and `still` is homework whose run must not play. The slides are presented. */
+  readonly kind:
+    | 'watch'
+    | 'question'
+    | 'answer'
+    | 'task'
+    | 'still'
+    | 'end'
+    | 'slide'
+    | 'brief-slide'
+    | 'rules-slide';
+  /** True if no run is shown, as on an exercise sheet. */
+  readonly fillsPage?: boolean;
+  readonly hasCaption?: boolean;
+  /** True if the slide's text states the run's bug, so that no banner has to. */
+  readonly statesBug?: boolean;
+}
+
 export interface ActiveLesson {
   readonly loaded: LoadedLesson;
   readonly instance: LessonInstance | null;
@@ -48,6 +68,10 @@ export interface ActiveLesson {
   readonly isNarrated?: boolean;
   /** Positions the nodes in the cluster view during the lesson. */
   readonly chooseLayout?: NodeLayoutChooser;
+  /** Supplied by the player, so that the page does not load the rules of lessons. */
+  readonly describeLayout?: (active: ActiveLesson, isPresented: boolean) => SceneLayout;
+  /** True while a student corrects the ID of their homework. */
+  readonly isChangingId?: boolean;
   /**
    * The result of simulating the lesson scene in advance without user actions, or null if that has
    * not finished.

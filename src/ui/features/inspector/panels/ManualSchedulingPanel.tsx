@@ -15,7 +15,6 @@ import { Button } from '../../../components/Button';
 import { getAlgorithmI18nNamespace, useTimeFormatter } from '../../../../i18n/initTranslations';
 import { chooseNextEvent } from '../../../state/actions/runChosenPendingEvent';
 import type { RunStores } from '../../../state/stores/createRunStores';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 import '../../../components/listRow.css';
 import './manualScheduling.css';
 
@@ -30,7 +29,6 @@ export function ManualSchedulingPanel(): ReactNode {
   useSessionTick();
   const { holding } = session.world;
   const all = session.pending();
-  useLayoutFlag('pending-events', holding.length > 0);
   if (holding.length === 0) {
     return (
       <div className="column choosing">

@@ -27,6 +27,7 @@ import {
 import { updateLessonProgress } from './sceneProgress';
 import { enterLessonMode } from './lessonMode';
 import { canBranch, openSceneAsBranch } from '../../../state/actions/branchActions';
+import { describeSceneLayout } from './sceneLayout';
 
 /** Opens a lesson at scene `at`, in the `App` of Learn. */
 export function openLesson(
@@ -143,6 +144,7 @@ async function openScene(
     ...fresh,
     revealed: false,
     chooseLayout: chooseLessonNodeLayout,
+    describeLayout: describeSceneLayout,
     loaded,
     instance,
     id,

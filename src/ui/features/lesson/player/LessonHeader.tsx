@@ -12,7 +12,6 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { goToLessonScene } from '../control/lessonController';
 import { exitLesson } from '../control/lessonMode';
 import { getSectionTitleAt, listSections } from '../control/lessonSections';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 import { SceneChoices } from './SceneChoices';
 
 /** The sections are named in the progress bar if their titles fit on a phone. */
@@ -38,7 +37,6 @@ export function LessonHeader({
   const sections = listSections(scenes);
   const namesSections =
     sections.length > 1 && sections.map((one) => one.title).join(' ').length <= MAX_SECTION_CHARS;
-  useLayoutFlag('lesson-bar');
   return (
     <header className="lesson__head">
       <p dir="auto" className="lesson__part">

@@ -1,10 +1,8 @@
 /** Fills the lesson panel until the lesson and its player have loaded. */
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 
 export function LessonLoading(): ReactNode {
   const { t } = useTranslation();
-  useLayoutFlag('lesson-loading');
   return <p className="panel__loading">{t('panel.loading')}</p>;
 }

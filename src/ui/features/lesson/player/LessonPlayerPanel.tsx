@@ -2,22 +2,21 @@
  * The lesson player panel beside the cluster view. It shows the progress, the current scene's text
  * and the navigation buttons.
  */
-import { ArrowLeft, SlidersHorizontal } from 'lucide-react';
+import { ArrowLeft } from 'lucide-react';
 import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect } from 'react';
-import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { isScormPackage } from '../../../lib/detectHosting';
 import { useApp } from '../../../state/context/appContext';
-import { useLessonLayout } from '../../../state/context/lessonLayout';
 import { ActionButton } from '../../actions/ActionButton';
 import { Button } from '../../../components/Button';
 import { lessonPlayerTexts } from '../../../../i18n/en/learn/lessonPlayer';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import { PresentedLesson } from './PresentationLessonView';
-import { exploreScene, goToLessonScene, goToPreviousScene } from '../control/lessonController';
+import { goToLessonScene, goToPreviousScene } from '../control/lessonController';
+import { ExploreControl } from './ExploreControl';
 import { LessonEndScreen } from './LessonEndScreen';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { LessonLoading } from './LessonLoading';
@@ -35,16 +34,15 @@ import {
   offersAnotherInstance,
   usesExerciseSheet,
 } from '../control/sceneDisplayRules';
+import { fillsPage } from '../control/sceneLayout';
 import { CheckAnswerButton, LessonSceneQuestion } from './SceneQuestion';
 import { useFocusOnNext, useLessonProgress } from './useLessonEffects';
 import { NextActivities } from '../../syllabus/NextActivities';
 import './lesson.css';
-import './focusedLayout.css';
 import './exerciseSheet.css';
 
 export { loadLessonRoute, openReceipt } from '../control/openLessonFromUrl';
 export { loadCatalogLesson, openLessonFromJsonText } from '../control/openCatalogOrFileLesson';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 
 registerUiTranslations(lessonPlayerTexts);
 
@@ -75,19 +73,7 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
   const report = useAttemptReport(activeLesson);
   const { loaded, at } = activeLesson;
   const scene = loaded.lesson.scenes[at];
-  const isFullPage = scene ? isSheetShown(activeLesson) : loaded.lesson.end !== undefined;
-  const hasQuestion = scene?.ask !== undefined;
-  useLayoutFlag('full-page-lesson', isFullPage);
-  useLayoutFlag('task', scene?.task !== undefined);
-  useLayoutFlag('question', hasQuestion);
-  useLayoutFlag('unanswered-question', hasQuestion && activeLesson.phase === 'stands');
-  useLayoutFlag(
-    'lesson-without-caption',
-    activeLesson.isNarrated === true ||
-      (hasQuestion &&
-        (scene.task ? activeLesson.phase === 'stands' : activeLesson.phase !== 'plays')),
-  );
-  useLayoutFlag('lesson-end', scene === undefined);
+  const isFullPage = fillsPage(activeLesson);
   return (
     <div
       ref={root}
@@ -103,7 +89,7 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
         {isPractice(activeLesson) ? (
           <PracticeStatus activeLesson={activeLesson} />
         ) : (
-          !(scene ? scene.textOnly : isFullPage) && <ExploreButton />
+          !(scene ? scene.textOnly : isFullPage) && <ExploreControl />
         )}
         {!isScormPackage && (
           <ActionButton action="present" className="lesson__present" iconSize={18} />
@@ -154,25 +140,6 @@ function handleKeyDown(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTML
   } else if (options[chosen] !== undefined) options[chosen].click();
   else return;
   event.preventDefault();
-}
-
-/**
- * A button that switches from the lesson's simplified layout to the full page. A button in the page
- * header switches back.
- */
-export function ExploreButton(): ReactNode {
-  const app = useApp();
-  const { t } = useTranslation();
-  if (useLessonLayout() !== 'focused') return null;
-  const explore = (): void => {
-    flushSync(() => exploreScene(app));
-    document.querySelector<HTMLElement>('.title-row__lesson')?.focus();
-  };
-  return (
-    <Button className="lesson__explore" icon={SlidersHorizontal} iconSize={16} onPress={explore}>
-      {t('lesson.explore')}
-    </Button>
-  );
 }
 
 /** The Back, Retry and Next buttons, which stay visible while the text scrolls. */

@@ -6,13 +6,11 @@ import { Check, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import type { Slide } from '../../../../lessons/slides';
 import {
   buildAnswerSlide,
   buildOpeningSlide,
   buildSolvedSlide,
-  countSlideWords,
   hasFullScreenRules,
   splitRules,
   splitSummary,
@@ -21,22 +19,15 @@ import { Button } from '../../../components/Button';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { goToLessonScene } from '../control/lessonController';
-import { needsGivens } from '../control/sceneDisplayRules';
+import { hasGivensOnSlide } from '../control/sceneLayout';
 import { RulesCard } from './RulesCard';
 import { SceneGivens } from './SceneGivens';
 import { getSectionTitleAt } from '../control/lessonSections';
 import { LessonText } from './LessonText';
 import { getOptionLetter } from '../../../../lessons/answerOptionLetters';
 import { useFitFontSize } from './useFitFontSize';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 import { PresentedTask } from './PresentedTask';
 import './presentedLesson.css';
-
-/** A scene with more words than this gets a wider column. */
-const MAX_NARROW_WORDS = 45;
-
-const showsGivens = (active: ActiveLesson): boolean =>
-  needsGivens(active) && !active.loaded.lesson.scenes[active.at]?.shortSay;
 
 interface Props {
   readonly activeLesson: ActiveLesson;
@@ -52,17 +43,9 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
   const part = getSectionTitleAt(scenes, at);
   const pages = scene === undefined ? splitSummary(end) : splitRules(scene);
   const shown = pages[page] ?? [];
-  const isBrief =
-    scene === undefined ||
-    (!showsGivens(activeLesson) &&
-      countSlideWords(buildOpeningSlide(scene, String)) <= MAX_NARROW_WORDS);
-  const isCovered = useStore(app.stores.view, ({ panel }) => panel !== null);
-  const isWide = scene !== undefined && hasFullScreenRules(scene);
-  useLayoutFlag('rules-slide', isWide && !isCovered);
-  useLayoutFlag('brief-slide', isBrief && !isWide && !isCovered);
-  useLayoutFlag('short-say', Boolean(scene?.shortSay || activeLesson.isNarrated));
+  const isRulesSlide = scene !== undefined && hasFullScreenRules(scene);
   return (
-    <section className="room" aria-labelledby="room-title">
+    <section className="room" data-rules={isRulesSlide} aria-labelledby="room-title">
       <p className="room__place">
         <span dir="auto">{part === '' ? title : part}</span>
         {scene !== undefined && pages.length === 1 && (
@@ -138,7 +121,7 @@ function SceneText({ activeLesson }: Props): ReactNode {
           ))}
         </ol>
       )}
-      {showsGivens(activeLesson) && slide.answer === '' && (
+      {hasGivensOnSlide(activeLesson) && slide.answer === '' && (
         <SceneGivens scene={run.scene} hasFigure={false} />
       )}
       <div role="status">{slide.answer !== '' && <Answer slide={slide} />}</div>

@@ -28,7 +28,6 @@ import { useRevealRun } from './useRevealRun';
 import './codePage.css';
 
 export { UnappliedCodeWarning } from './UnappliedCodeWarning';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 
 registerUiTranslations({ ...programEditorTexts, ...assignmentTexts });
 
@@ -60,7 +59,6 @@ export function CodePage({ details, ...runParts }: Props): ReactNode {
   // This comes second, because the URL's lab takes precedence over the program's.
   useEffect(() => openLinkedAssignment(app), [app, linked]);
   useRevealRun();
-  useLayoutFlag('code');
 
   const handleKey = (event: KeyboardEvent): void => {
     if (!(event.ctrlKey || event.metaKey) || !['Enter', 's'].includes(event.key)) return;

@@ -1,7 +1,6 @@
 /** Plays homework: the student's ID, the scenes without feedback, and the submission. */
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { homeworkPlayerTexts } from '../../../../i18n/en/learn/homeworkPlayer';
@@ -21,13 +20,13 @@ import type { AttemptProps } from '../../../features/lesson/player/RetryButton';
 import { RetryButton } from '../../../features/lesson/player/RetryButton';
 import { useAttemptReport } from '../../../features/lesson/player/useAttemptReport';
 import { LessonHeader } from '../../../features/lesson/player/LessonHeader';
-import { ExploreButton } from '../../../features/lesson/player/LessonPlayerPanel';
+import { asksForStudentId, fillsPage } from '../../../features/lesson/control/sceneLayout';
+import { ExploreButton } from '../../../features/lesson/player/ExploreControl';
 import { LessonText } from '../../../features/lesson/player/LessonText';
 import type { QuestionProps } from '../../../features/lesson/player/SceneBody';
 import { SceneBody } from '../../../features/lesson/player/SceneBody';
 import {
   isRunWithheld,
-  isSheetShown,
   isStillPicture,
   isStudentHomework,
 } from '../../../features/lesson/control/sceneDisplayRules';
@@ -45,7 +44,6 @@ import {
   useSavedWork,
   useWithheldRun,
 } from './useHomeworkEffects';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 import './homework.css';
 
 registerUiTranslations(homeworkPlayerTexts);
@@ -56,12 +54,13 @@ interface Props {
 
 export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const [isChangingId, setChangingId] = useState(false);
+  const { stores } = useApp();
+  const setChangingId = (isChangingId: boolean): void =>
+    stores.lesson.setState(({ active }) => ({ active: active && { ...active, isChangingId } }));
   const { loaded, at, instance, isNarrated = false } = activeLesson;
-  const needsId = instance?.key === null;
   const scene = loaded.lesson.scenes[at];
-  const asksForId = needsId || isChangingId;
-  const isFullPage = asksForId || scene === undefined || isSheetShown(activeLesson);
+  const asksForId = asksForStudentId(activeLesson);
+  const isFullPage = fillsPage(activeLesson);
   const isWithheld = isFullPage || isRunWithheld(activeLesson);
   const root = useFocusOnNext(activeLesson);
   const report = useAttemptReport(activeLesson);
@@ -70,10 +69,6 @@ export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
   useSavedPosition(activeLesson);
   useIdOnReturn();
   useWithheldRun(isWithheld);
-  useLayoutFlag('withheld-run', isWithheld);
-  useLayoutFlag('full-page-lesson', isFullPage);
-  useLayoutFlag('task', scene?.task !== undefined);
-  useLayoutFlag('lesson-without-caption', isNarrated);
   useNoPresentation(isStudentHomework(activeLesson));
   return (
     <div

@@ -1,0 +1,55 @@
+/** Says what the open scene needs of the page, which chooses its grid accordingly. */
+import { buildOpeningSlide, countSlideWords, hasFullScreenRules } from '../../../../lessons/slides';
+import type { ActiveLesson, SceneLayout } from '../../../state/stores/lessonStore';
+import {
+  isHomework,
+  isRunWithheld,
+  isSheetShown,
+  isStudentHomework,
+  needsGivens,
+} from './sceneDisplayRules';
+
+/** A slide with more words than this gets a wider column. */
+const MAX_BRIEF_WORDS = 45;
+
+export const hasGivensOnSlide = (active: ActiveLesson): boolean =>
+  needsGivens(active) && !active.loaded.lesson.scenes[active.at]?.shortSay;
+
+export const asksForStudentId = ({ instance, isChangingId }: ActiveLesson): boolean =>
+  instance?.key === null || isChangingId === true;
+
+export function fillsPage(active: ActiveLesson): boolean {
+  const { scenes, end } = active.loaded.lesson;
+  if (active.at < scenes.length) return asksForStudentId(active) || isSheetShown(active);
+  return isHomework(active) || end !== undefined;
+}
+
+function describeSlide(active: ActiveLesson): SceneLayout {
+  const scene = active.loaded.lesson.scenes[active.at];
+  const isBrief =
+    scene === undefined ||
+    (!hasGivensOnSlide(active) &&
+      countSlideWords(buildOpeningSlide(scene, String)) <= MAX_BRIEF_WORDS);
+  return {
+    kind: scene && hasFullScreenRules(scene) ? 'rules-slide' : isBrief ? 'brief-slide' : 'slide',
+    statesBug: Boolean(scene?.shortSay || active.isNarrated),
+  };
+}
+
+export function describeSceneLayout(active: ActiveLesson, isPresented: boolean): SceneLayout {
+  if (isPresented && !isStudentHomework(active)) return describeSlide(active);
+  const { loaded, at, phase, isNarrated } = active;
+  const scene = loaded.lesson.scenes[at];
+  const page = { fillsPage: fillsPage(active) };
+  if (isHomework(active) && (page.fillsPage || isRunWithheld(active)))
+    return { ...page, kind: 'still' };
+  if (scene === undefined) return { ...page, kind: 'end' };
+  const { ask, task } = scene;
+  if (task) {
+    const isAsked = ask !== undefined && phase === 'stands' && !isHomework(active);
+    return { ...page, kind: 'task', hasCaption: !isNarrated && !isAsked };
+  }
+  if (!ask) return { ...page, kind: 'watch', hasCaption: !isNarrated };
+  const kind = phase === 'plays' || phase === 'seen' ? 'answer' : 'question';
+  return { ...page, kind, hasCaption: !isNarrated && phase === 'plays' };
+}
