@@ -16,6 +16,7 @@ import {
 } from '../control/sceneDisplayRules';
 import { SceneFigure, SceneGivens } from './SceneGivens';
 import { LessonSceneTask } from './SceneTask';
+import { useQuestionFit } from './useQuestionFit';
 
 export interface QuestionProps {
   readonly activeLesson: ActiveLesson;
@@ -30,6 +31,7 @@ interface Props extends AttemptProps {
 export function SceneBody({ activeLesson, report, Question }: Props): ReactNode {
   const { t } = useTranslation();
   const { phase, run, loaded, at, isNarrated } = activeLesson;
+  const isBrief = useQuestionFit(activeLesson) === 'brief';
   if (phase === 'failed') {
     return (
       <p role="alert">
@@ -37,7 +39,9 @@ export function SceneBody({ activeLesson, report, Question }: Props): ReactNode 
       </p>
     );
   }
-  const { say, ask, task, rules, continues } = loaded.lesson.scenes[at] ?? {};
+  const scene = loaded.lesson.scenes[at];
+  const { ask, task, rules, continues } = scene ?? {};
+  const say = (isBrief && scene?.shortSay) || scene?.say;
   const introduction = say !== undefined &&
     (run !== null || findPlaceholderNames(say).length === 0) && (
       <p dir="auto" id="lesson-say" data-step={isNarrated && !rules}>

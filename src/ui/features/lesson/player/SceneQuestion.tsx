@@ -29,6 +29,7 @@ import { PlaySceneButton, scrollLessonTo } from './PlaySceneButton';
 import { LessonText } from './LessonText';
 import { getOptionLetter, listOptionKeys } from '../../../../lessons/answerOptionLetters';
 import { AnswerVerdict } from './AnswerVerdict';
+import { useQuestionFit } from './useQuestionFit';
 import { useKeptState } from '../../../lib/useKeptState';
 
 export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNode {
@@ -40,18 +41,19 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
   const isChecked = response !== null && usesExerciseSheet(activeLesson);
   const clue = miss && describeMethod(run);
   const { until, scene } = run;
+  const fit = useQuestionFit(activeLesson);
   // Such a scene formally ends long after its last event.
   const isWholeExercise = scene.scenario.timing === 'textbook' && scene.scene.until === undefined;
   return (
     <>
       <p dir="auto" className="lesson__ask" id="lesson-ask">
-        <LessonText text={run.fill(ask.text)} />
+        <LessonText text={run.fill((fit === 'brief' && ask.shortText) || ask.text)} />
       </p>
       {isOpen && ask.options === undefined && (
         <AnswerForm activeLesson={activeLesson} run={run} ask={ask} />
       )}
       {isOpen && ask.options !== undefined && (
-        <Options run={run} options={ask.options} miss={miss} />
+        <Options run={run} options={ask.options} miss={miss} fit={fit} />
       )}
       {isOpen && ask.options !== undefined && !miss && !isSheetShown(activeLesson) && (
         <p className="note">{t('lesson.choose')}</p>
@@ -180,13 +182,18 @@ function Options({
   run,
   options,
   miss,
+  fit,
 }: Pick<Props, 'run'> & {
   readonly options: readonly AnswerOption[];
   readonly miss: QuestionResponse | undefined;
+  readonly fit: ReturnType<typeof useQuestionFit>;
 }): ReactNode {
   const app = useApp();
-  const texts = options.map(({ text }) => run.fill(text));
-  const isCompact = texts.length > 4 && texts.every(({ length }) => length <= 12);
+  const texts = options.map(({ text, shortText }) =>
+    run.fill((fit === 'brief' && shortText) || text),
+  );
+  const isCompact =
+    fit === 'columns' || (texts.length > 4 && texts.every(({ length }) => length <= 12));
   return (
     <ol
       className="lesson__options"
