@@ -1,4 +1,5 @@
 /** Runs axe accessibility checks on every screen of the app, in both themes. */
+import { chooseAlgorithm } from '../support/algorithmPicker';
 import { expectNoAxeViolations, findAxeViolations } from '../support/axeChecks';
 import { CommandPalettePage } from '../support/commandPalettePageObject';
 import { ComparisonPage } from '../support/comparisonPageObject';
@@ -165,7 +166,8 @@ test('the exercise form and a comparison have no violations', FULL, async ({ pag
   const form = new ExerciseForm(conclave);
   await new RunSetup(conclave).nodeCount.click();
   await expectNoAxeViolations(page, 'the node counts');
-  await conclave.menuItem('New exercise…').click();
+  await page.keyboard.press('Escape');
+  await chooseAlgorithm(page, 'New exercise');
   await form.logCell('S1', 1).fill('1 2 3 4 5 6 1');
   await form.showAnswer.click();
   await expect(conclave.alerts).toContainText('cannot decrease');

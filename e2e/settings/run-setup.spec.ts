@@ -84,6 +84,37 @@ test(
 );
 
 test(
+  'typed IDs keep the run and its faults, and a mistake keeps the text',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRun(page);
+    await conclave.pause();
+    await conclave.button('Crash leader').click();
+    const setup = new RunSetup(conclave);
+    await setup.nodeCount.click();
+    await expect(setup.nodeCountOptions.and(page.locator(':focus'))).toBeVisible();
+    await page.keyboard.press('Tab');
+    const ids = page.getByRole('textbox', { name: 'Node IDs' });
+    await page.keyboard.type('7, 12, 23, 42, 7');
+    await page.keyboard.press('Enter');
+    await expect(ids).toHaveAccessibleDescription('7 is listed twice. Give each node its own ID.');
+    await page.keyboard.press('Backspace');
+    await page.keyboard.type('99');
+    await expect(page.getByRole('checkbox', { name: 'Start with a leader' })).toBeChecked();
+    await page.keyboard.press('Enter');
+    await expect(ids).toBeHidden();
+    await expect
+      .poll(() => conclave.getLinkInUrl()?.document)
+      .toMatchObject({
+        nodes: [7, 12, 23, 42, 99].map((priority) => ({ id: `${priority}`, priority })),
+        initial: { leader: '99' },
+        commands: [{ do: 'crash' }],
+      });
+    expect(conclave.getLinkInUrl()?.document).not.toHaveProperty('timing');
+  },
+);
+
+test(
   'resizing the worst-case ring keeps its order and says what changed',
   FULL,
   async ({ page }) => {

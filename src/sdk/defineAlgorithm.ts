@@ -57,6 +57,7 @@ const ENGINE_OPTIONS = [
   'quorum',
   'voters',
   'ranksNodes',
+  'highestIdWins',
   'storeLeader',
   'holdsLease',
   'listLockClaims',

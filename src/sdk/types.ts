@@ -103,6 +103,7 @@ export type EngineOptions = Partial<
     | 'quorum'
     | 'voters'
     | 'ranksNodes'
+    | 'highestIdWins'
     | 'storeLeader'
     | 'holdsLease'
     | 'listLockClaims'

@@ -45,6 +45,7 @@ export const algorithm = defineAlgorithm({
     'The live node with the highest ID becomes the coordinator (leader). A node that does not reply in time is assumed to have crashed.',
   about,
   ranksNodes: true,
+  highestIdWins: true,
   matchDetection: matchPingDetection,
   params,
   deriveParams,

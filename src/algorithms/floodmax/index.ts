@@ -15,6 +15,7 @@ export const algorithm = defineAlgorithm({
   ...getSingleElectionOptions(messages),
   topology: defineTopology({ requires: 'any', default: { kind: 'random' } }),
   ranksNodes: true,
+  highestIdWins: true,
   textbookTiming: { params: { roundMs: 1 }, backgroundTimers: [] },
   params,
   messages,

@@ -21,6 +21,7 @@ export const algorithm = defineAlgorithm({
   ...getSingleElectionOptions(messages),
   topology: defineTopology({ requires: 'ring' }),
   ranksNodes: true,
+  highestIdWins: true,
   forwardsDuplicates: true,
   params,
   messages,

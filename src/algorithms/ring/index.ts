@@ -60,6 +60,7 @@ export const algorithm = defineAlgorithm({
   description:
     'Nodes pass IDs around a ring. The node with the highest ID becomes the coordinator (leader).',
   ranksNodes: true,
+  highestIdWins: true,
   // A compared ring skips dead nodes, and its nodes ping together like the other clusters' nodes.
   matchDetection: (timing) => ({
     ...matchPingDetection(timing),

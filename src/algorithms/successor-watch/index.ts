@@ -51,6 +51,7 @@ export const algorithm = defineAlgorithm({
     'The highest ID leads. Each node watches the next higher ID, and takes over if that node was the leader and falls silent.',
   about,
   ranksNodes: true,
+  highestIdWins: true,
   matchDetection,
   params,
   deriveParams,

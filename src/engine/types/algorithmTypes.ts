@@ -225,6 +225,8 @@ export interface Algorithm {
   readonly voters?: (world: WorldView, node: NodeId | null) => VoterGroups | null;
   /** True if node priorities decide or help to decide the winner. */
   readonly ranksNodes?: true;
+  /** True if the node with the highest priority always wins an election without faults. */
+  readonly highestIdWins?: true;
   /** Variant names, with the default first. Empty if the algorithm has no variants. */
   readonly variantNames: readonly string[];
   /**

@@ -1,10 +1,11 @@
 /** The clusters on which a search runs: the user's own, and smaller ones with the same settings. */
 import type { Algorithm, NetworkLinkSettings, NodeId, Topology } from '../../engine/protocol';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
+import { removeNode } from '../../scenario/editing/removeNode';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import type { Scenario } from '../../scenario/types';
 import { validateScenario } from '../../scenario/validation/validateScenario';
-import { MIN_SHRUNK_NODES, removeNode } from '../shrink/removeNode';
+import { MIN_SHRUNK_NODES } from '../shrink/reductions';
 import type { SearchFault } from './searchFaults';
 import { getTimeScale } from './timeScale';
 import type { TimeScale } from './timeScale';

@@ -3,6 +3,9 @@ import type { Command, Fact } from '../../engine/protocol';
 import type { Scenario } from '../../scenario/types';
 import { roundToMicrosecond } from '../generateTrial';
 
+/** In a smaller cluster, a majority is every node, which makes a counterexample misleading. */
+export const MIN_SHRUNK_NODES = 3;
+
 /** Settings are compared as JSON text, so a different key order costs at most one extra replay. */
 export const isSameJson = (a: unknown, b: unknown): boolean =>
   JSON.stringify(a) === JSON.stringify(b);

@@ -19,6 +19,7 @@ import { minimizeList } from './deltaDebugging';
 import {
   cutAtViolation,
   isSameJson,
+  MIN_SHRUNK_NODES,
   listEarlierSchedules,
   listMergedCommands,
   listRestoredSettings,
@@ -27,7 +28,7 @@ import {
   omitKey,
   resolveRoles,
 } from './reductions';
-import { MIN_SHRUNK_NODES, removeNode } from './removeNode';
+import { removeNode } from '../../scenario/editing/removeNode';
 import { MAX_LABEL_CODE_POINTS } from '../../scenario/limits';
 
 /** Other seeds often reach the same violation sooner, or with one command fewer. */

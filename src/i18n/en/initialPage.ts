@@ -29,7 +29,6 @@ export const initialPageTexts = {
   'title.nodesCount_other': '{{count}} nodes',
   'title.candidates_one': '{{count}} candidate',
   'title.candidates_other': '{{count}} candidates',
-  'title.newExercise': 'New exercise…',
   'title.seed': 'Seed',
   'title.backToLesson': 'Back to lesson',
   'title.toolbar': 'Scenario and tools',

@@ -8,8 +8,16 @@ export const menuTexts = {
   'algorithms.write': 'Write your own',
   'algorithms.lease': 'lease',
   'algorithms.term': 'term 2',
-  'menus.ownIds': 'Your own IDs',
   'menus.allLinks': 'Actions for all links',
+
+  'ids.count': 'Number of nodes',
+  'ids.label': 'Node IDs',
+  'ids.apply': 'Apply',
+  'ids.order': 'In clockwise order.',
+  'ids.highestWins': 'In clockwise order. The highest ID wins.',
+  'ids.startWithLeader': 'Start with a leader',
+  'ids.lostCommands_one': '{{count}} action was removed with its node.',
+  'ids.lostCommands_other': '{{count}} actions were removed with their nodes.',
 
   'menus.run': 'This run',
   'menus.goTo': 'Go to',

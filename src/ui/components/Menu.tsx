@@ -203,12 +203,14 @@ export interface MenuPopoverProps {
   readonly triggerRef: RefObject<Element | null>;
   readonly onClose: () => void;
   readonly className?: string | undefined;
+  /** Controls below the items, which the Tab key reaches. */
+  readonly footer?: ReactNode;
   readonly children: ReactNode;
 }
 
 /** An open menu below a button. Mount it only while it is open, so that the button can load without this file. */
 export function MenuPopover(props: MenuPopoverProps): ReactNode {
-  const { label, triggerRef, onClose, className, children } = props;
+  const { label, triggerRef, onClose, className, footer, children } = props;
   return (
     <MenuTrigger isOpen onOpenChange={onClose}>
       <Popover
@@ -222,6 +224,7 @@ export function MenuPopover(props: MenuPopoverProps): ReactNode {
         <Menu label={label} className={className}>
           {children}
         </Menu>
+        {footer}
       </Popover>
     </MenuTrigger>
   );

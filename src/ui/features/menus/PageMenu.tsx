@@ -6,6 +6,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { MenuPopover } from '../../components/Menu';
 import { AlgorithmMenuItems } from './AlgorithmMenuItems';
 import { HelpMenuItems, MoreMenuItems, ViewMenuItems } from './MoreMenuItems';
+import { NodeIdsForm } from './NodeIdsForm';
 import { AnalyzeMenuItems, FaultMenuItems, NodeCountMenuItems } from './RunMenuItems';
 import type { CloseMenuAndRun } from './pageMenuItems';
 import { CloseMenuAndRunContext } from './pageMenuItems';
@@ -43,6 +44,7 @@ export function PageMenu({ menu, triggerRef, onClose, onRun }: PageMenuProps): R
         label={t(labelKey)}
         triggerRef={triggerRef}
         onClose={onClose}
+        footer={menu === 'nodes' && <NodeIdsForm />}
       >
         <Items />
       </MenuPopover>

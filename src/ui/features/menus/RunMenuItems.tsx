@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MAX_NODES } from '../../../scenario/limits';
-import { MenuSection, Submenu } from '../../components/Menu';
+import { Submenu } from '../../components/Menu';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { getQuickAction } from '../../state/player/quickNodeActions';
@@ -26,20 +26,16 @@ export function NodeCountMenuItems(): ReactNode {
     count,
   );
   return (
-    <>
-      <PageMenuChoices
-        label={t('title.nodes')}
-        choices={Array.from({ length: max }, (_, at) => ({
-          id: String(at + 1),
-          label: describeNodeCount(t, session, at + 1),
-        }))}
-        selected={String(count)}
-        onSelect={(id) => Number(id) !== count && controls.edit({ nodes: Number(id) })}
-      />
-      <MenuSection label={t('menus.ownIds')}>
-        <PageActionMenuItem action="exercise" label={t('title.newExercise')} />
-      </MenuSection>
-    </>
+    <PageMenuChoices
+      label={t('ids.count')}
+      choices={Array.from({ length: max }, (_, at) => ({
+        id: String(at + 1),
+        label: describeNodeCount(t, session, at + 1),
+        picture: <span aria-hidden>{at + 1}</span>,
+      }))}
+      selected={String(count)}
+      onSelect={(id) => Number(id) !== count && controls.edit({ nodes: Number(id) })}
+    />
   );
 }
 

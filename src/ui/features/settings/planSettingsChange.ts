@@ -12,7 +12,7 @@ import type {
 } from '../../../engine/protocol';
 import { getNonCandidateNodeIds } from '../../../scenario/buildRunSpec';
 import { getCandidateIds, omitNodeParams } from '../../../scenario/expandNodeList';
-import { numberNodesByPriority } from '../../../scenario/editing/numberNodesByPriority';
+import { numberNodesByPriority } from '../../../scenario/editing/renameNodes';
 import { isTimerParamOff } from '../../../scenario/textbookTiming';
 import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';

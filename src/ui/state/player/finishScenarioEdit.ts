@@ -29,11 +29,14 @@ async function createReuseAction(exercise: Scenario, algorithm: string): Promise
   };
 }
 
+export async function reportEndOfExercise(before: Scenario, after: Scenario): Promise<void> {
+  if (before.timing !== 'textbook' || after.timing === 'textbook') return;
+  const way = await createReuseAction(before, after.algorithm);
+  showNotice({ key: 'notice.leftExercise', values: {}, tone: 'info', way });
+}
+
 export async function finishScenarioEdit(before: Scenario, edited: Scenario): Promise<Scenario> {
   const after = edited.topology ? await fitTopology(before, edited) : edited;
-  if (before.timing === 'textbook' && after.timing !== 'textbook') {
-    const way = await createReuseAction(before, after.algorithm);
-    showNotice({ key: 'notice.leftExercise', values: {}, tone: 'info', way });
-  }
+  await reportEndOfExercise(before, after);
   return after;
 }

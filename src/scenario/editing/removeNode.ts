@@ -1,11 +1,8 @@
 /** Removes a candidate from a scenario, together with everything that refers to it. */
 import type { Command, NodeId } from '../../engine/protocol';
-import { removeNodeFromEdges } from '../../scenario/editing/adaptTopology';
-import { getCandidateIds } from '../../scenario/expandNodeList';
-import type { Scenario } from '../../scenario/types';
-
-/** In a smaller cluster, a majority is every node, which makes a counterexample misleading. */
-export const MIN_SHRUNK_NODES = 3;
+import { removeNodeFromEdges } from './adaptTopology';
+import { getCandidateIds } from '../expandNodeList';
+import type { Scenario } from '../types';
 
 /** Returns a node's new name, or null if the node is removed. Other strings are returned unchanged. */
 type Rename = (id: string) => string | null;

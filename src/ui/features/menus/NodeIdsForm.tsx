@@ -1,0 +1,97 @@
+/** The lower part of the nodes menu: the nodes' IDs, and whether the run starts with a leader. */
+import type { ReactNode } from 'react';
+import { use, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { supportsInitialState } from '../../../scenario/editing/algorithmCompatibility';
+import { parseIds } from '../../../scenario/exercise/parseIds';
+import { getCandidateIds } from '../../../scenario/expandNodeList';
+import type { Problem, Scenario } from '../../../scenario/types';
+import { Button } from '../../components/Button';
+import { Checkbox } from '../../components/forms/Checkbox';
+import { TextField } from '../../components/forms/TextField';
+import { useApp } from '../../state/context/appContext';
+import type { App } from '../../state/context/appContext';
+import { useComparison } from '../../state/context/currentMode';
+import { reportEndOfExercise } from '../../state/player/finishScenarioEdit';
+import { notifyScenarioTitleRemoved } from '../../state/player/scenarioEditNotices';
+import { showNotice } from '../../state/stores/noticeStore';
+import { CloseMenuAndRunContext } from './pageMenuItems';
+import { planNodeIds } from './planNodeIds';
+import type { NodeIdsPlan } from './planNodeIds';
+import './nodesMenu.css';
+
+async function openPlan({ runAccess }: App, before: Scenario, plan: NodeIdsPlan): Promise<void> {
+  const { scenario, losesSetup, lostCommands: count } = plan;
+  const app = await runAccess.openScenario(scenario, 'firstLeader', { cause: 'revise' });
+  if (app === null) return;
+  notifyScenarioTitleRemoved(before);
+  if (before.timing !== undefined) await reportEndOfExercise(before, scenario);
+  else if (losesSetup || count > 0) {
+    const key = losesSetup ? 'notice.reset.setup' : 'ids.lostCommands';
+    const way = { key: 'notice.undo', go: () => app.controls.undo() };
+    showNotice({ key, values: { count }, tone: 'info', way });
+  }
+}
+
+export function NodeIdsForm(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const closeAndRun = use(CloseMenuAndRunContext);
+  const { scenario, algorithm } = app.session;
+  const current = getCandidateIds(scenario.nodes).join(', ');
+  const [text, setText] = useState(current);
+  const [chosenStart, setChosenStart] = useState<boolean | null>(null);
+  const [problem, setProblem] = useState<Problem | null>(null);
+  // The clusters of a comparison start alike.
+  if (useComparison() !== null) return null;
+  const isTyped = text !== current;
+  const canLead = supportsInitialState(algorithm);
+  const hasLeader = chosenStart ?? (isTyped || scenario.initial?.leader !== undefined);
+  const apply = (startsWithLeader: boolean): void => {
+    const nodes = isTyped ? parseIds(text) : ({ ok: true, value: null } as const);
+    const before = app.session.toScenario();
+    const plan = nodes.ok
+      ? planNodeIds(before, algorithm, { nodes: nodes.value, startsWithLeader })
+      : nodes;
+    if (plan.ok) closeAndRun(() => void openPlan(app, before, plan.value));
+    else setProblem(plan.problems[0] ?? null);
+  };
+  const hint = t(algorithm.highestIdWins ? 'ids.highestWins' : 'ids.order');
+  return (
+    <form
+      className="node-ids"
+      noValidate
+      onSubmit={(event) => {
+        event.preventDefault();
+        if (isTyped || chosenStart !== null) apply(canLead && hasLeader);
+        else closeAndRun(() => undefined);
+      }}
+    >
+      <TextField
+        label={t('ids.label')}
+        layout="cells"
+        autoComplete="off"
+        autoCapitalize="off"
+        spellCheck={false}
+        value={text}
+        hint={problem === null ? hint : undefined}
+        error={problem && `${problem.problem} ${problem.hint}`}
+        onFocus={({ target }) => target.select()}
+        onChange={(typed) => {
+          setText(typed);
+          setProblem(null);
+        }}
+      />
+      <Button submits variant="primary">
+        {t('ids.apply')}
+      </Button>
+      {canLead && (
+        <Checkbox
+          label={t('ids.startWithLeader')}
+          checked={hasLeader}
+          onChange={isTyped ? setChosenStart : apply}
+        />
+      )}
+    </form>
+  );
+}
