@@ -25,6 +25,7 @@ import { createRunStores } from '../../state/stores/createRunStores';
 import { applyScenarioViewSettings } from '../../state/stores/scenarioViewSettings';
 import { createModeStore } from '../../state/modes/modeStore';
 import { createUnavailableModes } from '../../state/context/unavailableModes';
+import { createGuideStore } from '../../state/guides/guideStore';
 
 export interface EmbeddedApp {
   readonly app: App;
@@ -85,17 +86,21 @@ export function createEmbeddedApp(
   advanceToTimeOf(session, at);
   applyTimeUnit(scenario);
   const stores = createRunStores();
+  const mode: App['mode'] = createModeStore(session, stores);
+  const guide = createGuideStore({ mode, stores });
   const frames = createFrameLoop(createBrowserFrameScheduler());
   applyScenarioViewSettings(stores, scenario.view);
   const player = createPlaybackDriver({
     session,
     stores,
+    guide,
     frames,
     onSettled: () => controls.changed('moved'),
   });
   const baseControls = createRunControls({
     session,
     stores,
+    guide,
     frames,
     player,
     address: NO_URL_SYNC,
@@ -126,11 +131,12 @@ export function createEmbeddedApp(
   const app: App = {
     session,
     stores,
+    guide,
     frames,
     controls,
     gestures: createGestureState(),
     runAccess: DISABLED_RUN_ACCESS,
-    mode: createModeStore(session, stores),
+    mode,
     modes: createUnavailableModes(throwUnsupported),
     get router(): never {
       return throwUnsupported();

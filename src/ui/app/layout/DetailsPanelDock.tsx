@@ -8,7 +8,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { useIsSidePanelOpen } from '../../state/context/sidePanel';
-import { isLessonPanelOpen, isEditingLesson } from '../../state/stores/lessonStore';
+import { isLessonPanelOpen, isEditingLesson, getLessonStore } from '../../state/stores/lessonStore';
 import { Button } from '../../components/Button';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { LazyBoundary } from '../../components/LazyBoundary';
@@ -79,11 +79,11 @@ export function LessonPanelSlot(): ReactNode {
   const { stores } = app;
   const { t } = useTranslation();
   const isCovered = useStore(stores.view, ({ panel }) => panel !== null);
-  const isShown = useStore(stores.lesson, isLessonPanelOpen);
-  const isEditing = useStore(stores.lesson, isEditingLesson);
+  const isShown = useStore(getLessonStore(app), isLessonPanelOpen);
+  const isEditing = useStore(getLessonStore(app), isEditingLesson);
   if (!isShown) return null;
   const close = (): void =>
-    isEditing ? stores.lesson.setState({ writing: false }) : app.router.returnToSimulate();
+    isEditing ? getLessonStore(app).setState({ writing: false }) : app.router.returnToSimulate();
   return (
     <aside
       className={isEditing ? 'panel panel--writing' : 'panel panel--lesson'}

@@ -4,13 +4,13 @@ import { useStore } from 'zustand';
 import { HomeworkPlayer } from '../../pages/learn/homework/HomeworkPlayer';
 import { LessonPlayerPanel } from '../../features/lesson/player/LessonPlayerPanel';
 import { isHomework, isStudentHomework } from '../../features/lesson/control/sceneDisplayRules';
-import { useApp } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/globalUiStore';
+import { useApp, useGuide } from '../../state/context/appContext';
+import { getLessonStore } from '../../state/stores/lessonStore';
 import './grids/lessonGrids.css';
 
 export function LessonDock(): ReactNode {
-  const active = useStore(useApp().stores.lesson, (state) => state.active);
-  const present = useStore(pageStore, (state) => state.present);
+  const active = useStore(getLessonStore(useApp()), (state) => state.active);
+  const present = useGuide(({ isProjected }) => isProjected);
   // An author can present homework like any other lesson, with its answers.
   if (active !== null && (present ? isStudentHomework(active) : isHomework(active)))
     return <HomeworkPlayer activeLesson={active} />;

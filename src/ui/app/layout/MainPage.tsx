@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { AppContext, useApp } from '../../state/context/appContext';
+import { AppContext, useApp, useGuide } from '../../state/context/appContext';
 import { useComparison, useIsCounterexample } from '../../state/context/currentMode';
 import { ClusterStage } from '../../features/stage/Stage';
 import { LazyTextAlternative } from '../../features/stage/LazyTextAlternative';
@@ -207,7 +207,7 @@ function RunPage({ state: { scene, isPresenting }, layout }: RunPageProps): Reac
 function Playback({ children }: { readonly children?: ReactNode }): ReactNode {
   const { t } = useTranslation();
   // A presentation has its own bar.
-  if (useStore(pageStore, (state) => state.present)) return null;
+  if (useGuide(({ isProjected }) => isProjected)) return null;
   return (
     <section className="page__time" aria-label={t('app.time')}>
       <SectionBoundary name="transport">
@@ -226,7 +226,7 @@ function Playback({ children }: { readonly children?: ReactNode }): ReactNode {
 }
 
 function PresentationControls(): ReactNode {
-  const present = useStore(pageStore, (state) => state.present);
+  const present = useGuide(({ isProjected }) => isProjected);
   if (!present) return null;
   return (
     <SectionBoundary name="present">

@@ -11,6 +11,7 @@ import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 export function RunToolbar(): ReactNode {
   const { t } = useTranslation();
@@ -65,11 +66,11 @@ export function RunToolbar(): ReactNode {
 /** Shown while the learner explores a lesson's run with all controls. */
 function BackToLessonButton(): ReactNode {
   const { t } = useTranslation();
-  const { stores } = useApp();
+  const app = useApp();
   if (useLessonLayout() !== 'exploring') return null;
   const returnToLesson = (): void => {
-    stores.lesson.setState({ isExploring: false });
-    stores.view.setState({ panel: null });
+    getLessonStore(app).setState({ isExploring: false });
+    app.stores.view.setState({ panel: null });
   };
   return (
     <Button

@@ -19,13 +19,14 @@ import {
 import { pageStore } from '../../state/stores/globalUiStore';
 import { getPageTitles } from '../router/pageTitles';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 export function ScenarioTitle(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { session, stores } = app;
   useStore(stores.player, (state) => state.opened);
-  const lesson = useStore(stores.lesson, ({ active }) => active);
+  const lesson = useStore(getLessonStore(app), ({ active }) => active);
   const { heading: name, tab } = getPageTitles(session.scenario, lesson);
   const algorithmName = getAlgorithmName(session.scenario);
   const isCode = useIsEditorOpen();

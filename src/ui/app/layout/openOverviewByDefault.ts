@@ -4,22 +4,21 @@
  */
 import { getPageWidthAdjustedForTextSize, isSmallPage } from '../../lib/pageWidth';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
-import { isLessonPanelOpen } from '../../state/stores/lessonStore';
-import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 
 /** On narrower pages the inspector would leave too little room for the cluster view. */
 const MIN_PAGE_WIDTH_PX = 1000;
 
-function hasRoomForInspector({ stores, mode }: App): boolean {
+function hasRoomForInspector({ guide, mode }: App): boolean {
+  const { isProjected, hasPanel } = guide.getState();
   const { kind } = mode.getState();
   return (
     getPageWidthAdjustedForTextSize() >= MIN_PAGE_WIDTH_PX &&
     !isSmallPage() &&
-    !pageStore.getState().present &&
+    !isProjected &&
     kind !== 'program' &&
     kind !== 'comparison' &&
-    !isLessonPanelOpen(stores.lesson.getState())
+    !hasPanel
   );
 }
 
@@ -37,9 +36,8 @@ function updateDefaultPanel(app: App): void {
 export function initDefaultPanel(app: App): void {
   const update = (): void => updateDefaultPanel(app);
   update();
-  pageStore.subscribe(update);
   app.mode.subscribe(update);
-  app.stores.lesson.subscribe(update);
+  app.guide.subscribe(update);
   window.addEventListener('resize', update);
 }
 

@@ -2,12 +2,12 @@
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
 import { usePageSize } from '../../lib/usePageSize';
-import { useApp } from '../../state/context/appContext';
+import { useApp, useGuide } from '../../state/context/appContext';
 import { useComparison, useIsEditorOpen, useIsStoryShown } from '../../state/context/currentMode';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { useIsSidePanelOpen } from '../../state/context/sidePanel';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { isEditingLesson, isLessonPanelOpen } from '../../state/stores/lessonStore';
+import { isEditingLesson, isLessonPanelOpen, getLessonStore } from '../../state/stores/lessonStore';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
 import type { PageState } from './choosePageLayout';
 
@@ -26,27 +26,27 @@ function useActivity(isPresenting: boolean): PageState['activity'] {
 
 /** Returns the panel that is on top, if several are open. */
 function usePanel(): PageState['panel'] {
-  const { view, lesson } = useApp().stores;
+  const app = useApp();
   const [isForm, isQuiz] = [useIsSidePanelOpen(), useIsQuizOpen()];
-  const inspector = useStore(view, ({ panel }) =>
+  const inspector = useStore(app.stores.view, ({ panel }) =>
     panel === null || panel === 'steps' ? panel : 'details',
   );
-  const own = useStore(lesson, (state) =>
+  const own = useStore(getLessonStore(app), (state) =>
     isEditingLesson(state) ? 'form' : isLessonPanelOpen(state) ? 'lesson' : null,
   );
   return isForm ? 'form' : isQuiz ? 'quiz' : (inspector ?? own);
 }
 
 export function usePageState(): PageState {
-  const { stores } = useApp();
-  const isPresenting = useStore(pageStore, (state) => state.present);
+  const app = useApp();
+  const isPresenting = useGuide(({ isProjected }) => isProjected);
   const activity = useActivity(isPresenting);
   const panel = usePanel();
   const scene = useStore(
-    stores.lesson,
+    getLessonStore(app),
     useShallow(({ active }) => active?.describeLayout?.(active, isPresenting) ?? null),
   );
-  const isBranch = useStore(stores.branch, (branch) => branch !== null);
+  const isBranch = useStore(app.stores.branch, (branch) => branch !== null);
   const isCovered = activity === 'list' || activity === 'error';
   return {
     activity,

@@ -1,7 +1,6 @@
 /** Registers the service worker that caches the app for offline use, and offers a newer version to an open page. */
 import { offerUpdate } from '../../state/actions/updateActions';
 import { showNotice } from '../../state/stores/noticeStore';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { offlineTexts } from '../../../i18n/en/offline';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getTrustedScriptUrl } from '../../lib/workers/trustedTypesPolicy';
@@ -13,6 +12,7 @@ import {
   getServiceWorkerContainerIfEnabled,
 } from '../../lib/offline/serviceWorkerSupport';
 import type { ServiceWorkerRequest } from './worker';
+import { isPresenting } from '../../state/stores/presentationStore';
 
 registerUiTranslations(offlineTexts);
 
@@ -48,7 +48,7 @@ async function deleteOfflineCopy(serviceWorker: ServiceWorkerContainer): Promise
   const wasCached = registration?.scope === folder && (await registration.unregister());
   const names = (await caches.keys()).filter((name) => name.startsWith(getCacheName(folder, '')));
   await Promise.all(names.map((name) => caches.delete(name)));
-  if (!wasCached || pageStore.getState().present) return;
+  if (!wasCached || isPresenting()) return;
   const way = { key: 'offline.reload', go: () => window.location.reload() };
   showNotice({ key: 'offline.gone', values: {}, tone: 'info', way, isPageWide: true });
 }
@@ -63,8 +63,8 @@ export async function enableOfflineCaching(): Promise<void> {
   try {
     const registration = await serviceWorker.register(getTrustedScriptUrl('offline'));
     // A request at the end of the installation would restart the old worker, and Chromium would then keep it for minutes.
-    registration.addEventListener('updatefound', () => void offerUpdate());
-    if (registration.installing) void offerUpdate();
+    registration.addEventListener('updatefound', () => void offerUpdate(isPresenting));
+    if (registration.installing) void offerUpdate(isPresenting);
     await registration.update();
   } catch {
     // Either the browser blocks storage, as in private mode, or there is no network to check for

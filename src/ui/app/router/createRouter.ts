@@ -28,6 +28,8 @@ import {
 import { loadRoute } from './loadRoute';
 import type { RunAutosave } from './runAutosave';
 import { createRunAutosave } from './runAutosave';
+import { isPresenting } from '../../state/stores/presentationStore';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 export interface PageRouter extends Router<App>, Pick<AppModeHandlers, 'showPage' | 'navigate'> {
   readonly autosave: RunAutosave;
@@ -75,7 +77,8 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     // A newer version may be able to open it. A reload repeats only what the URL names.
     else
       import('../../state/actions/updateActions').then(
-        (updates) => (isAtShownUrl() ? updates.offerUpdate() : updates.reloadIfOutdated()),
+        (updates) =>
+          isAtShownUrl() ? updates.offerUpdate(isPresenting) : updates.reloadIfOutdated(),
         notifyLoadFailed,
       );
     return result;
@@ -144,7 +147,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     if (next !== before) {
       const mode = before.mode.getState();
       before.mode.send({ type: 'hide', cause });
-      const { resume } = before.stores.lesson.getState();
+      const { resume } = getLessonStore(before).getState();
       if (resume && isLessonMode(mode) && mode.page === 'learn' && mode.url === null)
         leftLesson = { url: shownUrl, resume };
     }
@@ -154,10 +157,9 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     next.controls.changed('moved');
   };
   const showIndex = (view: IndexView): void => {
-    const { modes, stores } = getApp();
-    if (pageStore.getState().present) modes.togglePresentation(stores);
+    if (isPresenting()) getApp().modes.togglePresentation(getApp());
     show('simulate', undefined, view);
-    if (getIndexPage(view) === 'learn') apps.learn.stores.lesson.setState({ resume: null });
+    if (getIndexPage(view) === 'learn') getLessonStore(apps.learn).setState({ resume: null });
   };
   const resumeSimulate = (): void => {
     const plays = pageStore.getState().index !== null && departure.wasPlaying === true;
@@ -221,7 +223,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     });
   const showPage = async (page: PageId): Promise<void> => {
     const isShown = getCurrentPage(getApp()) === page && !hasError();
-    const { resume } = apps.learn.stores.lesson.getState();
+    const { resume } = getLessonStore(apps.learn).getState();
     if (page === 'learn' && !isShown && resume !== null) return leaveFor(() => resume);
     if (page === 'learn' || page === 'teach') return navigate({ kind: 'index', view: page });
     if (isShown) return void leaveBranch();

@@ -11,6 +11,7 @@ import { linkedAssignmentStore, selectedLabStore } from '../../state/programs/as
 import { pageStore } from '../../state/stores/globalUiStore';
 import { readPageUrl, readRoute } from './browserHistory';
 import { loadLinkCodec } from '../../state/persistence/openRuns';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 export interface RunAutosave extends UrlSync {
   /** Starts to follow the view and the selected lab, and to save the position for a reload. */
@@ -53,7 +54,7 @@ export function createRunAutosave(getApp: () => App, isAtShownUrl: () => boolean
     const { index, loadError } = pageStore.getState();
     // The run of a homework scene holds the student's answer.
     if (index !== null || loadError !== null || mode.kind === 'homework') return false;
-    const hasScene = Boolean(getApp().stores.lesson.getState().active?.onStage);
+    const hasScene = Boolean(getLessonStore(getApp()).getState().active?.onStage);
     return mode.kind !== 'lesson' || (mode.url === null && hasScene);
   };
   const mayWriteUrl = (how: 'push' | 'replace'): boolean =>

@@ -15,6 +15,7 @@ import {
 } from '../../pages/learn/homework/buildSubmission';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
 import type { ActivityPlayer, Assessment, PlayerContext } from './activityPlayer';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 export async function createPlayer({
   app,
@@ -32,7 +33,7 @@ export async function createPlayer({
   writeLocalStorage(homeworkStore.getState().storageKey!, JSON.stringify(work));
   reloadWork();
   homeworkStore.subscribe(onChange);
-  app.stores.lesson.subscribe(({ active }) => {
+  getLessonStore(app).subscribe(({ active }) => {
     at = active?.at ?? at;
     onChange();
   });

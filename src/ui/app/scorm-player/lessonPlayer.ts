@@ -10,6 +10,7 @@ import { findMovedScenes, followMovedScenes } from '../../state/stores/lessonPro
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
 import type { ActivityPlayer, Assessment, PlayerContext } from './activityPlayer';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 interface Progress
   extends
@@ -85,7 +86,7 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
   let progress = (context.saved ?? fresh) as Progress;
   if (purpose === 'lesson') progress = upgradeProgress(progress, template.lesson);
   let { lesson } = requireValue(await instantiateLesson(template, progress.key));
-  app.stores.lesson.subscribe(({ active }) => {
+  getLessonStore(app).subscribe(({ active }) => {
     if (!active?.instance) return;
     const {
       at,
@@ -111,7 +112,7 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
       furthest: Math.max(progress.furthest, at),
     };
     if (JSON.stringify(tried) !== JSON.stringify(active.tried))
-      app.stores.lesson.setState({ active: { ...active, tried } });
+      getLessonStore(app).setState({ active: { ...active, tried } });
     context.onChange();
   });
   const assess = (): Assessment =>

@@ -12,7 +12,6 @@ import { prefersReducedMotion } from '../../lib/reducedMotion';
 import { launchFiveWays, loadComparison } from '../../features/compare/comparisonLauncher';
 import { watchModelDeviations } from '../../features/notices/modelDeviationNotices';
 import { createBrowserFrameScheduler, createFrameLoop } from '../../lib/frameLoop';
-import { restoreScenarioEndTime } from '../../state/stores/lessonStore';
 import { generateSeed } from '../../lib/randomSeed';
 import { createRunOpenSaveApi } from '../../state/persistence/openAndSaveRuns';
 import type { RunControls } from '../../state/player/runControls';
@@ -33,6 +32,7 @@ import { createRouter } from '../router/createRouter';
 import { replaceRun } from '../../state/actions/replaceRun';
 import { branchForCommand } from '../../state/actions/branchActions';
 import { launchQuiz } from '../../features/quiz/quizLauncher';
+import { createGuideStore } from '../../state/guides/guideStore';
 
 /** Wall-clock delay between the first animated frame and the first URL write. */
 const FIRST_URL_WRITE_DELAY_MS = 400;
@@ -51,22 +51,25 @@ function createPageApp(
   const stores = createRunStores();
   const isShown = (): boolean => getShownApp(app) === app;
   const mode: App['mode'] = createModeStore(session, stores, initialMode);
+  const guide = createGuideStore({ mode, stores });
   const runAccess = createRunOpenSaveApi(() => app, loadComparison);
   const player = createPlaybackDriver({
     session,
     stores,
+    guide,
     frames,
     onSettled: () => controls.changed('moved'),
   });
   const controls: RunControls = createRunControls({
     session,
     stores,
+    guide,
     frames,
     player,
     // An action may finish after the user has gone to another page.
     address: { ...router.autosave, edited: () => void (isShown() && router.autosave.edited()) },
     edit: async (change) => {
-      const before = restoreScenarioEndTime(stores.lesson, session.toScenario());
+      const before = guide.getState().restoreLimit(session.toScenario());
       const after = await editScenarioAndTopology(before, change);
       const from = change.algorithm === undefined ? 'firstLeader' : 'start';
       await runAccess.openScenario(after, from, { cause: 'revise' });
@@ -78,9 +81,9 @@ function createPageApp(
       mode.send({ type: 'openRun', scenario: session.scenario, cause: 'revise' }),
   });
   stores.player.subscribe(() => void (isShown() && applyTimeUnit(session.scenario)));
-  watchModelDeviations(frames, session, stores, isShown);
   const gestures = createGestureState();
-  const app: App = { ...shared, session, stores, gestures, controls, runAccess, mode };
+  const app: App = { ...shared, session, stores, gestures, controls, runAccess, mode, guide };
+  watchModelDeviations(app);
   return app;
 }
 

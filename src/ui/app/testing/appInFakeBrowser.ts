@@ -20,6 +20,7 @@ import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { noticeStore } from '../../state/stores/noticeStore';
 import { composeApp } from '../startup/composeApp';
 import { getShownApp } from '../../state/context/currentMode';
+import { stopPresenting } from '../../state/stores/presentationStore';
 
 const SITE = 'https://example.org/conclave/';
 
@@ -65,6 +66,7 @@ function resetPageState(): void {
   programLabs.clear();
   selectedLabStore.setState(selectedLabStore.getInitialState(), true);
   pageStore.setState(pageStore.getInitialState());
+  stopPresenting();
   noticeStore.setState(noticeStore.getInitialState());
   linkedAssignmentStore.setState(linkedAssignmentStore.getInitialState());
 }

@@ -6,6 +6,7 @@ import { noticeStore } from '../../state/stores/noticeStore';
 import type { Session } from '../../../session/types';
 import type { Tab } from './appInFakeBrowser';
 import { stored } from './appInFakeBrowser';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 export const listSessions = ({ app }: Tab): readonly Session[] =>
   getComparison(app)?.sides.map((side) => side.app.session) ?? [app.session];
@@ -17,7 +18,8 @@ export const partition = ({ app }: Tab): void => runPresenterFaultAction(getActi
 /** Everything that a branch must leave as it is. */
 export function describeShown(tab: Tab): object {
   const { stores, router, mode } = tab.app;
-  const { at, phase, response, revealed, tried, end } = stores.lesson.getState().active ?? {};
+  const { at, phase, response, revealed, tried, end } =
+    getLessonStore(tab.app).getState().active ?? {};
   return {
     page: [router.shown.getState(), mode.getState().kind],
     runs: listSessions(tab).map((run) => [run.toLink(), run.playhead]),

@@ -2,10 +2,11 @@
 import { goToLessonScene } from '../../features/lesson/control/lessonController';
 import type { Tab } from './appInFakeBrowser';
 import { openTab, settle } from './appInFakeBrowser';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 /** Goes to a scene of the open lesson or lecture, and returns its index. */
 export async function goToSceneTitled(tab: Tab, title: string): Promise<number> {
-  const { scenes = [] } = tab.app.stores.lesson.getState().active?.loaded.lesson ?? {};
+  const { scenes = [] } = getLessonStore(tab.app).getState().active?.loaded.lesson ?? {};
   const at = scenes.findIndex((scene) => scene.title === title);
   if (at < 0) throw new Error(`No scene is titled "${title}"`);
   goToLessonScene(tab.app, at);

@@ -42,6 +42,7 @@ import { closeProgramEditor, openProgramEditor } from '../../state/actions/edito
 import * as search from '../../../fuzz/search/findCounterexample';
 import type { SearchResult } from '../../../fuzz/search/types';
 import { startSearch } from '../../pages/simulate/find-bugs/searchStore';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
@@ -193,7 +194,7 @@ it.each([0, 1])('the lesson editor gets a branch with %i compared runs', async (
   const { toggleLessonEditor } =
     await import('../../features/lesson-editor/panel/toggleLessonEditor');
   toggleLessonEditor(getActiveApp(tab.app));
-  expect([tab.app.stores.lesson.getState().writing, listHashes(tab)]).toEqual([true, hashes]);
+  expect([getLessonStore(tab.app).getState().writing, listHashes(tab)]).toEqual([true, hashes]);
 });
 
 it('a run with time left takes a fault itself', async () => {
@@ -239,12 +240,12 @@ it('a program goes on past its time limit, and returns to Code', () =>
 
 it('homework has no branches', async () => {
   const tab = await openTab(createLessonLink(HOMEWORK));
-  const { instance, id } = tab.app.stores.lesson.getState().active!;
+  const { instance, id } = getLessonStore(tab.app).getState().active!;
   await Promise.all([
     openLessonInstance(tab.app, { ...instance!, key: 'ada' }, { id, at: 0, tried: {} }),
     settle(),
   ]);
-  expect(tab.app.stores.lesson.getState().active?.phase).toBe('stands');
+  expect(getLessonStore(tab.app).getState().active?.phase).toBe('stands');
   tab.app.controls.act({ do: 'crash', node: 'leader' });
   exploreScene(tab.app);
   expect(isInBranch(tab)).toBe(false);
@@ -277,7 +278,7 @@ it('a branch belongs to its page, and ends with it', async () => {
   await tab.app.modes.showPage('simulate');
   expect(tab.app.router.leaveBranch()).toBe(false);
   await tab.app.modes.showPage('learn').then(settle);
-  expect(tab.app.stores.lesson.getState().active?.at).toBe(1);
+  expect(getLessonStore(tab.app).getState().active?.at).toBe(1);
 });
 
 it('says that an algorithm has no failure detection', async () => {

@@ -25,6 +25,7 @@ import {
   settle,
   stored,
 } from '../testing/appInFakeBrowser';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 const BULLY: Scenario = { v: 2, algorithm: 'bully', nodes: 3 };
 const LESSON = JSON.stringify({
@@ -153,7 +154,7 @@ describe('the URL', () => {
       await goTo('#teach%20');
       expect(pageStore.getState().index).toBe('teach');
       await goTo(url);
-      expect(app.stores.lesson.getState().active?.loaded.lesson.title).toBe('Week 1');
+      expect(getLessonStore(app).getState().active?.loaded.lesson.title).toBe('Week 1');
     }
   });
 
@@ -233,8 +234,8 @@ describe('the URL', () => {
 it('shows the title of homework, not of the previous run, while it asks for the ID', async () => {
   const { app } = await openTab(await createRunLink({ ...BULLY, name: 'Earlier run' }));
   const readTitles = () => {
-    const { session, stores } = getShownApp(app);
-    return getPageTitles(session.scenario, stores.lesson.getState().active);
+    const { session } = getShownApp(app);
+    return getPageTitles(session.scenario, getLessonStore(app).getState().active);
   };
   expect(readTitles()).toEqual({ heading: 'Earlier run', tab: 'Earlier run' });
   const template = await loadLesson();
@@ -348,7 +349,7 @@ describe('leaving a mode', () => {
       from === 'lesson' && to !== 'program' ? ['update', 'lesson.madeRoom'] : ['update'],
     );
     expect(getComparison(tab.app) !== null).toBe(to === 'comparison');
-    expect(stores.lesson.getState().active !== null).toBe(to === 'lesson');
+    expect(getLessonStore(tab.app).getState().active !== null).toBe(to === 'lesson');
     expect(tab.app.session.scenario.untilMs).toBe(to === 'lesson' ? 20 : undefined);
   });
 

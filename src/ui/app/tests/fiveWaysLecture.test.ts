@@ -9,23 +9,24 @@ import { findRulesScene } from '../../features/lesson/control/sceneDisplayRules'
 import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
 import { runClickerAction } from '../../features/present/runClickerAction';
 import { getActiveApp } from '../../state/context/currentMode';
-import { pageStore } from '../../state/stores/globalUiStore';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 import { goToSceneTitled } from '../testing/openLessonScene';
+import { getLessonStore } from '../../state/stores/lessonStore';
+import { setPresenting } from '../../features/present/presentationGuide';
 
 installFakeSite({});
 
 async function presentScene(title: string): Promise<Tab> {
   const tab = await openTab('#lecture=five-ways');
-  pageStore.setState({ present: true });
+  setPresenting(true);
   await goToSceneTitled(tab, title);
   return tab;
 }
 
 it('offers no single algorithm’s rules in a comparison', async () => {
   const { app } = await presentScene('The partition heals');
-  expect(findRulesScene(app.stores.lesson.getState().active!)).toBe(-1);
+  expect(findRulesScene(getLessonStore(app).getState().active!)).toBe(-1);
 });
 
 it('groups the scenes by lesson in the speaker notes', async () => {
@@ -38,14 +39,14 @@ it('groups the scenes by lesson in the speaker notes', async () => {
 
 it('answers a question about all five in two presses, and goes back in two', async () => {
   const { app } = await presentScene('The leader is cut off');
-  const { from, until } = app.stores.lesson.getState().active!.run!;
+  const { from, until } = getLessonStore(app).getState().active!.run!;
   const seen = [];
   for (const click of ['on', 'on', 'back', 'back'] as const) {
     runClickerAction(getActiveApp(app), click);
     await settle();
     seen.push([
       getActiveApp(app).session.playhead.us,
-      app.stores.lesson.getState().active!.revealed,
+      getLessonStore(app).getState().active!.revealed,
     ]);
   }
   expect(seen).toEqual([

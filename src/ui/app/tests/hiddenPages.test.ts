@@ -8,7 +8,6 @@ import type { Scenario } from '../../../scenario/types';
 import { launchComparison } from '../../features/compare/comparisonLauncher';
 import '../../features/compare/ComparisonPage';
 import { openSceneAsBranch } from '../../state/actions/branchActions';
-import { openLessonEditorPanel } from '../../state/actions/editorActions';
 import { replaceRun } from '../../state/actions/replaceRun';
 import type { App } from '../../state/context/appContext';
 import { getComparison, getCurrentPage } from '../../state/context/currentMode';
@@ -19,6 +18,7 @@ import { selectNode } from '../../state/stores/selectionStore';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 import { openLessonScene } from '../testing/openLessonScene';
+import { openLessonEditorPanel } from '../../features/lesson-editor/panel/openLessonEditorPanel';
 
 const EXERCISE: Scenario = { v: 2, algorithm: 'bully', nodes: 3, timing: 'textbook' };
 

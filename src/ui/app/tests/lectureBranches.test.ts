@@ -10,16 +10,17 @@ import { playSceneWithoutAnswering } from '../../features/lesson/control/sceneAn
 import { updateLessonProgress } from '../../features/lesson/control/sceneProgress';
 import { runClickerAction } from '../../features/present/runClickerAction';
 import { getActiveApp } from '../../state/context/currentMode';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 import { describeShown, isInBranch, partition, partitionAndPlayOn } from '../testing/branchChecks';
+import { getLessonStore } from '../../state/stores/lessonStore';
+import { setPresenting } from '../../features/present/presentationGuide';
 
 installFakeSite({});
 
 it.each(LECTURES)('a partition leaves every scene of "$title" unchanged', async ({ id }) => {
   const tab = await openTab(`#lecture=${id}`);
-  pageStore.setState({ present: true });
-  const { lesson } = tab.app.stores;
+  setPresenting(true);
+  const lesson = getLessonStore(tab.app);
   for (const [at, { title, task }] of lesson.getState().active!.loaded.lesson.scenes.entries()) {
     goToLessonScene(tab.app, at);
     await settle();

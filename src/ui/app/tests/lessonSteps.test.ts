@@ -22,10 +22,11 @@ import { buildPresenterNotes } from '../../features/present/buildPresenterNotes'
 import { runClickerAction } from '../../features/present/runClickerAction';
 import { requireValue } from '../../lib/labels/formatProblems';
 import { getActiveApp } from '../../state/context/currentMode';
-import { pageStore } from '../../state/stores/globalUiStore';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 import { goToSceneTitled } from '../testing/openLessonScene';
+import { getLessonStore } from '../../state/stores/lessonStore';
+import { setPresenting } from '../../features/present/presentationGuide';
 
 const RULES = ['One', 'Two'].map((word) => `${word} `.repeat(70).trim());
 const createQuestion = (...rights: boolean[]): object => ({
@@ -46,7 +47,7 @@ const scenes = [
 installFakeSite({ 'steps.json': JSON.stringify({ v: 1, title: 'Steps', scenes }) });
 
 const openSteps = (): Promise<Tab> => openTab('?lesson=steps.json');
-const getLesson = (tab: Tab) => tab.app.stores.lesson.getState().active!;
+const getLesson = (tab: Tab) => getLessonStore(tab.app).getState().active!;
 const WRONG = { type: 'choice', value: 0 } as const;
 
 it('plays a step to its end when it opens, also after a reload and beside another cluster', async () => {
@@ -102,7 +103,7 @@ it('does not go back to the end of a run that homework asks about', async () => 
 
 it('presents each step and each page of rules with one press, in both directions', async () => {
   const tab = await openSteps();
-  pageStore.setState({ present: true });
+  setPresenting(true);
   const press = async (click: 'on' | 'back', count: number): Promise<string> => {
     const places = [];
     for (let time = 0; time < count; time++) {

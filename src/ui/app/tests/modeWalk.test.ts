@@ -43,6 +43,7 @@ import {
   SCENE_END_MS,
 } from '../testing/modeWalkMaterial';
 import { describeShown, isInBranch, partitionAndPlayOn } from '../testing/branchChecks';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 installFakeSite({ [HOSTED_LESSON]: JSON.stringify(LESSON) });
 
@@ -102,7 +103,7 @@ const openLesson = (from: 'link' | 'file' | 'site'): Step => ({
     else if (from === 'file') await openLessonFile(walk.tab, LESSON);
     else walk.tab = await walk.tab.load(`?lesson=${HOSTED_LESSON}`);
     if (from === 'site') [walk.beforeComparison, walk.inFile] = ['run', undefined];
-    expect(walk.tab.app.stores.lesson.getState().active?.at).toBe(walk.scene);
+    expect(getLessonStore(walk.tab.app).getState().active?.at).toBe(walk.scene);
     if (walk.scene + 1 < LESSON.scenes.length) goToLessonScene(walk.tab.app, ++walk.scene);
     walk.isLessonFromFile = from === 'file';
     return 'lesson';
@@ -261,10 +262,11 @@ const STEPS: { readonly [name: string]: Step } = {
   },
 };
 
-function readShownMode({ mode, stores }: App): ModeName {
+function readShownMode(app: App): ModeName {
+  const { mode, stores } = app;
   const { kind } = mode.getState();
   if (pageStore.getState().index !== null) return 'list';
-  if (stores.lesson.getState().active?.instance?.purpose === 'practice') return 'practice';
+  if (getLessonStore(app).getState().active?.instance?.purpose === 'practice') return 'practice';
   const isExplored = kind === 'counterexample' && stores.view.getState().panel !== 'violation';
   return kind === 'exercise' || isExplored ? 'run' : kind;
 }
@@ -277,7 +279,7 @@ function expectMode(walk: Walk): void {
   } = walk;
   expect(pageStore.getState()).toMatchObject({ loadError: null, dialog: null });
   expect(readShownMode(app)).toBe(mode);
-  expect(app.stores.lesson.getState().active !== null, 'a lesson is open').toBe(isInLesson(walk));
+  expect(getLessonStore(app).getState().active !== null, 'a lesson is open').toBe(isInLesson(walk));
   if (mode === 'lesson') expect(getComparison(app) !== null).toBe(scene === COMPARED_SCENE);
   if (mode === 'lesson' && walk.isLessonFromFile) expect(location.hash).toMatch(/^#s=/);
   else expect(getUrlMode(location.href), 'the mode of the URL').toBe(mode);

@@ -3,18 +3,18 @@ import { expect, it, vi } from 'vitest';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { getPresenterConnection } from '../../features/present/presenterWindowConnection';
 import '../../features/present/PresentationToolbar';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { noticeStore } from '../../state/stores/noticeStore';
 import { initPageTranslations } from '../startup/i18nSetup';
 import { installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+import { setPresenting } from '../../features/present/presentationGuide';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
 
 function presentAt(nowMs: number): number | null {
   vi.spyOn(Date, 'now').mockReturnValueOnce(nowMs);
-  pageStore.setState({ present: true });
-  pageStore.setState({ present: false });
+  setPresenting(true);
+  setPresenting(false);
   vi.restoreAllMocks();
   return getPresenterConnection()!.startedMs;
 }

@@ -49,6 +49,7 @@ import type { App } from '../../state/context/appContext';
 import { AppContext } from '../../state/context/appContext';
 import { createModeStore } from '../../state/modes/modeStore';
 import { createRunStores } from '../../state/stores/createRunStores';
+import { createGuideStore } from '../../state/guides/guideStore';
 
 interface Exercise {
   readonly scenario: Scenario;
@@ -70,7 +71,8 @@ beforeAll(() => {
 
 function createApp(session: Session): App {
   const stores = createRunStores();
-  return { session, stores, mode: createModeStore(session, stores) } as App;
+  const mode: App['mode'] = createModeStore(session, stores);
+  return { session, stores, mode, guide: createGuideStore({ mode, stores }) } as App;
 }
 
 const render = (app: App, content: ReactNode): string =>

@@ -13,12 +13,14 @@ import '../../features/quiz/QuizPanel';
 import type { PageActionId } from '../../state/actions/pageActions';
 import { getPageAction } from '../../state/actions/pageActions';
 import { noticeStore } from '../../state/stores/noticeStore';
-import { closeQuiz, quizStore } from '../../state/stores/quizStore';
+import { closeQuiz } from '../../state/stores/quizStore';
 import { initPageTranslations } from '../startup/i18nSetup';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 import { isInBranch } from '../testing/branchChecks';
 import { createLessonLink, EXERCISE, HOMEWORK, LESSON } from '../testing/modeWalkMaterial';
+import { getLessonStore } from '../../state/stores/lessonStore';
+import { readCaption } from '../../features/caption/readCaption';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
@@ -58,7 +60,7 @@ it.each(['bully', 'ring', 'successor-watch', 'chubby', 'raft'])(
     const untouched = createSession(session.toScenario(), session.algorithm);
     do {
       expect(session.playhead.event).toBe(getQuestion().step.event.number);
-      expect(quizStore.getState()?.caption).toMatch(/^n\d.* is about to /);
+      expect(readCaption(getQuiz().app).text).toMatch(/^n\d.* is about to /);
       await answerAndContinue('wrong');
     } while (getPhase() !== 'done');
     untouched.seekEvent(session.playhead.event);
@@ -169,7 +171,7 @@ it('says which runs have no questions', async () => {
 it('does not open in homework', async () => {
   const tab = await openQuiz(createLessonLink(HOMEWORK));
   expectRefusal('quizMe.noGraded');
-  const { instance, id } = tab.app.stores.lesson.getState().active!;
+  const { instance, id } = getLessonStore(tab.app).getState().active!;
   await Promise.all([
     openLessonInstance(tab.app, { ...instance!, key: 'ada' }, { id, at: 0, tried: {} }),
     settle(),

@@ -9,12 +9,15 @@ import { LECTURES } from '../../../lessons/lectures';
 import { getStatus } from '../../../measure/measureAtPlayhead';
 import { describeBranch } from '../../features/branch/describeBranch';
 import { getPendingPresentationStep } from '../../features/present/presentationNavigation';
-import { presentedRun } from '../../features/present/presentedRun';
+import {
+  getHeldStatus,
+  getPresentedCaption,
+  readPresentedCaption,
+} from '../../features/present/presentedRun';
 import { runPresenterFaultAction } from '../../features/present/presenterFaultActions';
 import { runClickerAction } from '../../features/present/runClickerAction';
 import { startPresenting } from '../../features/present/startPresenting';
 import { getActiveApp } from '../../state/context/currentMode';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { noticeStore } from '../../state/stores/noticeStore';
 import { initPageTranslations } from '../startup/i18nSetup';
 import type { Tab } from '../testing/appInFakeBrowser';
@@ -26,14 +29,16 @@ import { compareAllFive } from '../../features/compare/changeComparison';
 import { PresentationBar } from '../../features/present/PresentationBar';
 import { StageTextAlternative } from '../../features/stage/StageTextAlternative';
 import { AppContext } from '../../state/context/appContext';
+import { setPresenting } from '../../features/present/presentationGuide';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
 registerUiTranslations(presentationModeTexts);
-afterEach(() => pageStore.setState({ present: false }));
+afterEach(() => setPresenting(false));
 
 function present({ app }: Tab): void {
-  pageStore.setState({ present: true });
+  setPresenting(true);
   startPresenting(getActiveApp(app));
 }
 
@@ -66,23 +71,23 @@ it.each([
 
 it('pauses at a fault, plays to the next stop, and completes the move at a second press', async () => {
   const tab = await openTab();
-  const { session, stores, controls } = tab.app;
-  session.seekUs(500_000);
-  const before = getStatus(session);
+  tab.app.session.seekUs(500_000);
+  const before = getStatus(tab.app.session);
   present(tab);
-  controls.play();
+  tab.app.controls.play();
   runPresenterFaultAction(tab.app, 'cut');
+  const { session, stores } = tab.app;
   const fault = session.playhead;
   expect(stores.player.getState().playing).toBe(false);
-  expect(presentedRun.getCaption(session, stores)).toHaveProperty('prompt');
-  expect(presentedRun.getCaption(session, stores)?.phrase.key).toBe('narration:partition');
+  expect(getPresentedCaption(tab.app)).toHaveProperty('prompt');
+  expect(getPresentedCaption(tab.app)?.phrase.key).toBe('narration:partition');
   expect(getStatus(session).working).toBeNull();
-  expect(presentedRun.getHeldStatus(session, stores)).toEqual(before);
+  expect(getHeldStatus(tab.app)).toEqual(before);
 
   press(tab);
   const stop = session.playhead;
-  expect(presentedRun.getCaption(session, stores)?.phrase.key).toMatch(/^say\.E1/);
-  expect(presentedRun.getHeldStatus(session, stores)).toBeUndefined();
+  expect(getPresentedCaption(tab.app)?.phrase.key).toMatch(/^say\.E1/);
+  expect(getHeldStatus(tab.app)).toBeUndefined();
   press(tab, 'back');
   expect(session.playhead).toEqual(fault);
 
@@ -123,7 +128,7 @@ it.each(LECTURES)(
     const tab = await openTab(`#lecture=${id}`);
     present(tab);
     const describePlace = (): string => {
-      const { at, revealed, loaded } = tab.app.stores.lesson.getState().active!;
+      const { at, revealed, loaded } = getLessonStore(tab.app).getState().active!;
       const { playhead, ended } = getActiveApp(tab.app).session;
       const [event, us] = [playhead.event, Math.min(playhead.us, ended?.us ?? Infinity)];
       return `${at} ${us} ${event} ${revealed && loaded.lesson.scenes[at]?.ask !== undefined}`;
@@ -169,7 +174,7 @@ it.each([
   async (url, title, fault) => {
     const tab = await openTab(url);
     await goToSceneTitled(tab, title);
-    const getCaption = () => presentedRun.getCaption(tab.app.session, tab.app.stores);
+    const getCaption = () => getPresentedCaption(tab.app);
     present(tab);
     let faults = 0;
     for (let presses = 0; presses < 4; presses++) {
@@ -192,9 +197,7 @@ it.each([
 it('marks the description as a preview', async () => {
   const tab = await openTab('#scenario=orchestrator/worker');
   present(tab);
-  expect(presentedRun.getOpening(tab.app.session, tab.app.stores)).toMatch(
-    /^Coming up: n2 crashes/,
-  );
+  expect(readPresentedCaption(tab.app)?.text).toMatch(/^Coming up: n2 crashes/);
 });
 
 it('goes back one fault at a time, and offers Redo for a branch that it leaves', async () => {
@@ -282,8 +285,7 @@ it('says when a stop happens again', async () => {
   await pressTimes(tab, 'on', 6);
   for (const fault of ['cut', 'heal', 'cut', 'heal', 'cut', 'heal'] as const) {
     runPresenterFaultAction(tab.app, fault);
-    const { session, stores } = tab.app;
-    const { prefix = '', phrase } = presentedRun.getCaption(session, stores)!;
+    const { prefix = '', phrase } = getPresentedCaption(tab.app)!;
     if (fault === 'heal') captions.push(prefix + phrase.key);
     await pressTimes(tab, 'on', 3);
   }

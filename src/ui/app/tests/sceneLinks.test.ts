@@ -8,12 +8,13 @@ import type { Tab } from '../testing/appInFakeBrowser';
 import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 import { isInBranch, partition } from '../testing/branchChecks';
 import { createLessonLink, LESSON, RUN } from '../testing/modeWalkMaterial';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 installFakeSite({ 'week.json': JSON.stringify(LESSON) });
 
 const LINK = createLessonLink(LESSON);
 
-const getScene = ({ app }: Tab): number | undefined => app.stores.lesson.getState().active?.at;
+const getScene = ({ app }: Tab): number | undefined => getLessonStore(app).getState().active?.at;
 
 function goToScene(tab: Tab, at: number): Promise<void> {
   goToLessonScene(tab.app, at);
@@ -40,7 +41,7 @@ it('a link to a scene keeps the answers, and a plain link opens the saved scene'
   const answered = { id: 'file Walk', at: 7, of: 12, tried: { 6: true } };
   lessonProgressStore.setState({ places: [answered] });
   const tab = await openTab(`${LINK}&scene=2`);
-  expect(tab.app.stores.lesson.getState().active).toMatchObject({ at: 1, tried: answered.tried });
+  expect(getLessonStore(tab.app).getState().active).toMatchObject({ at: 1, tried: answered.tried });
   await tab.goTo(LINK);
   expect([getScene(tab), tab.urls().at(-1)]).toEqual([1, `${LINK}&scene=2`]);
 });

@@ -23,15 +23,16 @@ import { startPresenting } from '../../features/present/startPresenting';
 import { formatStatus } from '../../lib/labels/formatStatus';
 import type { App } from '../../state/context/appContext';
 import { getActiveApp } from '../../state/context/currentMode';
-import { pageStore } from '../../state/stores/globalUiStore';
-import { getShownStatus } from '../../state/stores/presentedRunStore';
+import { getShownStatus } from '../../state/context/shownStatus';
 import { initPageTranslations } from '../startup/i18nSetup';
 import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+import { setPresenting } from '../../features/present/presentationGuide';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
 registerUiTranslations(presentationModeTexts);
-afterEach(() => pageStore.setState({ present: false }));
+afterEach(() => setPresenting(false));
 
 const CRASH_US = 2_000_000;
 const MAX_PRESSES = 40;
@@ -43,17 +44,17 @@ function readText(app: App): string {
 }
 
 function describeMoment(app: App): string {
-  const { session, stores } = app;
+  const { session } = app;
   const { world, scenario, playhead } = session;
   const byRole = groupBy(world.ids, (id) => (world.node(id).up ? world.node(id).role : 'down'));
   const roles = [...byRole].map(([role, ids]) => `${role}: ${ids.join(' ')}`).join('; ');
-  const status = formatStatus(i18next.t, session, getShownStatus(session, stores));
+  const status = formatStatus(i18next.t, session, getShownStatus(app));
   const time = getTimeFormatter(scenario).instant(playhead.us);
   return `${time} | ${status} | ${roles}\n    ${readText(app)}`.trimEnd();
 }
 
 function present(app: App): void {
-  pageStore.setState({ present: true });
+  setPresenting(true);
   startPresenting(app);
 }
 
@@ -114,7 +115,7 @@ it.each(MAIN_LESSONS)('presents the lesson %s', async (id) => {
   const lines: string[] = [];
   for (let shown = -1; getPendingPresentationStep(tab.app) !== 'stay';) {
     const app = getActiveApp(tab.app);
-    const { at, loaded, run, isNarrated } = app.stores.lesson.getState().active!;
+    const { at, loaded, run, isNarrated } = getLessonStore(app).getState().active!;
     const scene = loaded.lesson.scenes[at];
     if (scene === undefined) break;
     if (at !== shown) lines.push(`\n# ${scene.title}`);

@@ -27,14 +27,14 @@ const ACTIONS_AFTER_REWIND = ['drop', 'copy', 'delayOne'];
 export function MessageActions({ sent, canRewind, onAct }: MessageActionsProps): ReactNode {
   const { t } = useTranslation();
   const times = useTimeFormatter();
-  const { session, controls, stores } = useApp();
+  const { session, controls, guide } = useApp();
   const labels = useActionLabels();
   useSessionTick();
   const [typed, setTyped] = useState('50');
   const { sentBy, sentUs } = session.trace.sent(sent);
   const isInFlight = findInFlightMessage(session, sent) !== undefined;
   // A lesson's scene cannot be changed before its start.
-  const isInReach = sentBy + 1 >= (stores.lesson.getState().active?.run?.from?.event ?? 0);
+  const isInReach = sentBy + 1 >= (guide.getState().start?.event ?? 0);
   if (!isInFlight && !(canRewind && isInReach))
     return <p className="message-card__ended">{t('message.ended')}</p>;
   const listChoices = (act: MenuAction<'message'>): readonly MenuActionChoice[] =>

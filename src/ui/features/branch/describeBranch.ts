@@ -19,12 +19,11 @@ interface BranchDescription {
 
 function describeOrigin(origin: App): string {
   const { scenario } = origin.session;
-  const { active } = origin.stores.lesson.getState();
-  if (active === null)
+  const { place } = origin.guide.getState();
+  if (place === undefined)
     return scenario.name ?? getComparison(origin)?.getTitle() ?? getAlgorithmName(scenario);
-  const { title: name, scenes } = active.loaded.lesson;
-  const title = scenes[active.at]?.title;
-  return title ? i18next.t('branch.scene', { name, number: active.at + 1, title }) : name;
+  const { name, number, title } = place;
+  return title ? i18next.t('branch.scene', { name, number, title }) : name;
 }
 
 /** Returns null outside a branch. */

@@ -11,9 +11,8 @@ import type { StuckClusterDiagnosis } from '../../../narration/cluster-status/st
 import { markSuggestionDone, suggestionStore } from '../../state/stores/completedSuggestionsStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
-import { useApp, useSessionTick } from '../../state/context/appContext';
+import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
 import { getQuickAction } from '../../state/player/quickNodeActions';
-import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/lessonProgress';
 import type { OnboardingPrompt } from './onboardingPrompts';
 import { getCurrentOnboardingPrompt } from './onboardingPrompts';
@@ -25,7 +24,7 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   const { session, stores } = app;
   const { t } = useTranslation();
   useSessionTick();
-  const inLesson = useStore(stores.lesson, isLessonPanelOpen);
+  const inLesson = useGuide(({ hasPanel }) => hasPanel);
   const unfinishedLesson = useStore(lessonProgressStore, ({ places }) =>
     findUnfinishedLesson(places),
   );

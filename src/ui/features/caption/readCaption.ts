@@ -15,13 +15,10 @@ import { getStartEvent, hasRounds } from '../../../narration/rounds/rounds';
 import { isSmallPage } from '../../lib/pageWidth';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import type { App } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/globalUiStore';
-import { isSilencedByLesson, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
 import { getHeldCaption } from '../../state/stores/playerStore';
 import { getStepOptions } from '../../state/stores/stepsStore';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
-import { presentedRunStore } from '../../state/stores/presentedRunStore';
-import { quizStore } from '../../state/stores/quizStore';
+import type { GuidedCaption } from '../../state/stores/guideTypes';
 
 /**
  * The number of characters that fit on two lines beside the next-step button, or three lines on a
@@ -29,13 +26,8 @@ import { quizStore } from '../../state/stores/quizStore';
  */
 const MAX_CHARS = 176;
 const MAX_CHARS_NARROW = 116;
-/** A presented step has the whole width, and a smaller font if it is long. */
-const MAX_CHARS_PRESENTED = 150;
 
-export interface CaptionContent {
-  readonly text: string;
-  /** A question to the class, on a line of its own. */
-  readonly prompt?: string | undefined;
+export interface CaptionContent extends GuidedCaption {
   readonly when: string;
   readonly end: StuckClusterDiagnosis | null;
   /**
@@ -64,37 +56,24 @@ function isAtLaterStep({ session }: App): boolean {
 
 /** `maxChars` lowers the length limit where space is tight. */
 export function readCaption(app: App, maxChars = Infinity): CaptionContent {
-  const { session, stores, mode } = app;
+  const { session, stores } = app;
   const times = getTimeFormatter(session.scenario);
   const translate = createPhraseTranslator(i18next, session.algorithm);
   const say = (phrase: TranslatablePhrase): string => formatPhrase(phrase, translate);
   const { playing, pace } = stores.player.getState();
   const { panel } = stores.view.getState();
   const isChoicePanelOpen = panel === 'choosing';
-  const { present } = pageStore.getState();
-  const presentedRun = presentedRunStore.getState();
-  const presented = presentedRun?.getCaption(session, stores);
+  const guide = app.guide.getState();
+  const guided = guide.getCaption(app);
+  if (guided !== undefined) return { ...guided, when: '', end: null, aloud: true };
   const stopped = describeBreakpoint(app);
-  const isNarratedByLesson = shouldHideStuckRunWarning(stores.lesson.getState());
-  const isSilenced = isSilencedByLesson(stores.lesson.getState());
-  const quizCaption = quizStore.getState()?.caption ?? null;
-  const stuck = isNarratedByLesson ? null : findWhyRunIsStuck(session);
+  const stuck = guide.hidesStuckWarning ? null : findWhyRunIsStuck(session);
   // While the user picks each next event manually, describe the result of the choice instead of
   // repeating that events are on hold.
   const end =
     isChoicePanelOpen && stuck?.remedy === 'unhold' && session.playhead.event > 0 ? null : stuck;
   const silent = { when: '', end, aloud: true };
-  if (isSilenced) return { ...silent, text: '', end: null };
-  if (quizCaption !== null) return { ...silent, text: quizCaption, end: null };
-  const opening = mode.getState().kind === 'run' && presentedRun?.getOpening(session, stores);
-  if (opening && !presented?.prompt) return { ...silent, text: opening };
-  if (presented !== undefined) {
-    const { prefix = '', prompt } = presented;
-    const caption = { more: null, us: null, keyEvent: null, ...presented };
-    const text = formatCaptionText(session, caption, say, MAX_CHARS_PRESENTED);
-    return { ...silent, text: prefix + text, prompt, end: null };
-  }
-  const isNarrow = present || isSmallPage();
+  const isNarrow = guide.isProjected || isSmallPage();
   const layoutLimit = isNarrow ? MAX_CHARS_NARROW : MAX_CHARS;
   const availableChars = Math.min(maxChars, layoutLimit) - stopped.length;
   const round = hasRounds(session) ? getRoundCaption(session, say, playing, availableChars) : null;
@@ -106,7 +85,7 @@ export function readCaption(app: App, maxChars = Infinity): CaptionContent {
   const held = getHeldCaption(stores.player.getState(), session);
   const caption = held ?? getCurrentCaption(session, playing, pace, getStepOptions(app));
   const hint = i18next.t(
-    present
+    guide.isProjected
       ? 'caption.startPresented'
       : hasRounds(session)
         ? 'caption.startRounds'

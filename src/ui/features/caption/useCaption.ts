@@ -2,11 +2,7 @@
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp, useSessionTick } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/globalUiStore';
-import { isSilencedByLesson, shouldHideStuckRunWarning } from '../../state/stores/lessonStore';
-import { presentedRunStore } from '../../state/stores/presentedRunStore';
-import { quizStore } from '../../state/stores/quizStore';
+import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
 import { setCaptionNodes } from '../../state/stores/runViewSettingsStore';
 import type { CaptionContent } from './readCaption';
 import { readCaption } from './readCaption';
@@ -21,21 +17,14 @@ export function useCaption(maxChars?: number): CaptionContent {
   useStore(stores.view, ({ panel }) => panel);
   useStore(stores.steps, ({ everyEvent }) => everyEvent);
   useStore(stores.time, ({ stopped }) => stopped);
-  useStore(stores.lesson, shouldHideStuckRunWarning);
-  useStore(stores.lesson, isSilencedByLesson);
-  useStore(pageStore, ({ present }) => present);
-  useStore(presentedRunStore);
-  useStore(quizStore, (quiz) => quiz?.caption);
+  useStore(app.guide);
   return readCaption(app, maxChars);
 }
 
 /** Shows the label of every node that the caption or a lesson's step mentions. The first is its subject. */
 export function useHighlightCaptionNodes(content: CaptionContent): void {
   const { session, stores } = useApp();
-  const step = useStore(stores.lesson, ({ active }) =>
-    active?.isNarrated ? active.loaded.lesson.scenes[active.at]?.say : undefined,
-  );
-  const text = step ?? content.text;
+  const text = useGuide(({ narration }) => narration) ?? content.text;
   useEffect(() => {
     const tokens = new Set(text.split(/[^\p{L}\p{N}_-]+/u));
     setCaptionNodes(

@@ -3,7 +3,6 @@ import { Plus, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import type { Algorithm } from '../../../engine/protocol';
 import { getMenuEntry, menuGroups } from '../../../scenario/library/algorithmCatalog';
 import { MAX_COMPARED_CLUSTERS } from '../../../scenario/limits';
@@ -31,13 +30,14 @@ import {
   buildComparisonScenario,
   getDefaultComparisonChoice,
 } from './comparisonScenarioBuilder';
+import { useGuide } from '../../state/context/appContext';
 import './compareDialogs.css';
 
 export function CompareDialog(): ReactNode {
   const { t } = useTranslation();
   const own = useMainApp();
   const offered = useSettingsOptions(own.session.scenario);
-  const isLesson = useStore(own.stores.lesson, ({ active }) => active !== null);
+  const isLesson = useGuide(({ ownsRun }) => ownsRun);
   const others =
     useComparison()
       ?.sides.slice(1)

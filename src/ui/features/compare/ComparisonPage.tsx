@@ -16,10 +16,8 @@ import { Button } from '../../components/Button';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import type { ActiveComparison } from '../../state/context/appContext';
-import { AppContext, useApp, useSessionTick } from '../../state/context/appContext';
+import { AppContext, useApp, useSessionTick, useGuide } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
-import { pageStore } from '../../state/stores/globalUiStore';
-import { isLessonPanelOpen } from '../../state/stores/lessonStore';
 import { FaultButtons } from '../actions/FaultButtons';
 import { Caption } from '../caption/Caption';
 import { useCaption } from '../caption/useCaption';
@@ -60,8 +58,8 @@ export function ComparisonPage({
 }: ComparisonPageProps): ReactNode {
   const { t } = useTranslation();
   const now = useComparison();
-  const present = useStore(pageStore, (state) => state.present);
-  const hasLesson = useStore(useApp().stores.lesson, isLessonPanelOpen);
+  const present = useGuide(({ isProjected }) => isProjected);
+  const hasLesson = useGuide(({ hasPanel }) => hasPanel);
   if (now === null) return null;
   return (
     <div
@@ -110,7 +108,7 @@ function Clusters({ now }: { readonly now: ActiveComparison }): ReactNode {
   const { t } = useTranslation();
   const { sides } = now;
   const chosen = useStore(now.chosen);
-  const isLesson = useStore(useApp().stores.lesson, ({ active }) => active !== null);
+  const isLesson = useGuide(({ ownsRun }) => ownsRun);
   // The drawings update themselves, so the elements are reused while the text around them changes.
   const [drawings] = useState(() =>
     sides.map(({ name, short }) => (
@@ -265,8 +263,8 @@ function ClusterDrawing({ name, short, isBare }: DrawingProps): ReactNode {
 function ClusterCaption({ who }: { readonly who: string }): ReactNode {
   const { stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
-  const present = useStore(pageStore, (state) => state.present);
-  const lesson = useStore(stores.lesson, isLessonPanelOpen);
+  const present = useGuide(({ isProjected }) => isProjected);
+  const lesson = useGuide(({ hasPanel }) => hasPanel);
   const content = useCaption(
     lesson ? MAX_CAPTION_CHARS[present ? 'presented' : 'taught'] : Infinity,
   );

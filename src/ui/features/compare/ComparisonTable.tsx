@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import { useEffect, useId, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import {
   CHART_HEAD_PX,
   CHART_ROW_PX,
@@ -20,7 +19,7 @@ import { layOutStatusBar } from '../../../drawing/leader-bar/statusBarLayout';
 import { Button } from '../../components/Button';
 import { getTextScale } from '../../lib/pageWidth';
 import type { ActiveComparison } from '../../state/context/appContext';
-import { useApp } from '../../state/context/appContext';
+import { useApp, useGuide } from '../../state/context/appContext';
 import { openExperiments } from '../../state/stores/experimentChoiceStore';
 import {
   useBarChangeKey,
@@ -48,7 +47,7 @@ interface TableProps extends Props {
 
 export function ComparisonTable({ now, summary, chosen, onChoose }: TableProps): ReactNode {
   const { t } = useTranslation();
-  const isLesson = useStore(useApp().stores.lesson, ({ active }) => active !== null);
+  const isLesson = useGuide(({ ownsRun }) => ownsRun);
   const { columns, range, dots } = summary;
   const [faultKey, setFaultKey] = useState('');
   return (

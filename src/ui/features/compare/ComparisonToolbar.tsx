@@ -22,7 +22,7 @@ import { isExercise } from '../../../session/exercises/exerciseAnswer';
 import { Button } from '../../components/Button';
 import { DropdownButton, MenuChoices, MenuItem, MenuSection } from '../../components/Menu';
 import type { ActiveComparison } from '../../state/context/appContext';
-import { useApp } from '../../state/context/appContext';
+import { useApp, useGuide } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { experimentStore } from '../experiments/experimentStore';
 import { getComparedClusters } from '../experiments/useClusters';
@@ -38,7 +38,7 @@ const CHEVRON = <ChevronDown size={16} aria-hidden />;
 export function ComparisonToolbar({ now }: { readonly now: ActiveComparison }): ReactNode {
   const { t } = useTranslation();
   const { session, stores, controls } = useApp();
-  const isLesson = useStore(stores.lesson, ({ active }) => active !== null);
+  const isLesson = useGuide(({ ownsRun }) => ownsRun);
   const runs = now.sides.map(({ app }) => app.session);
   const progress = useStore(experimentStore, (state) => Math.floor(100 * (state.progress ?? 0)));
   useStore(manyRunsStore);

@@ -9,10 +9,8 @@ import { formatFullList } from '../../../lib/formatNameList';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { UserActionResult, Session } from '../../../session/types';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { showNotice } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
-import { shouldPlayAfterCommand } from '../../state/stores/lessonStore';
 import type { UrlSync } from '../../state/player/urlSync';
 import { stepThroughImmediateEffects } from '../../state/player/stepThroughImmediateEffects';
 import type { RunControls } from '../../state/player/runControls';
@@ -26,6 +24,7 @@ import { findTimeToReachAll, listClustersMissedBy } from './faultReach';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import { generateSeed } from '../../lib/randomSeed';
 import { branchForCommand } from '../../state/actions/branchActions';
+import { COMMANDS } from '../../../engine/commands/commandTable';
 
 export interface ComparisonControlsDependencies {
   /** The `App` of the main run, which is the run that the URL tracks. */
@@ -63,6 +62,7 @@ export function createComparisonControls(
   const time = createPlaybackControls({
     session: together,
     stores,
+    guide: own.guide,
     frames: own.frames,
     player,
     address: urlSync,
@@ -108,7 +108,8 @@ export function createComparisonControls(
       showNotice({ key: 'compare.unlike', values: {}, tone: 'info', way: null });
       return null;
     }
-    if (pageStore.getState().present) stores.player.setState({ playing: false });
+    const { afterFault } = own.guide.getState();
+    if (afterFault === 'pause') stores.player.setState({ playing: false });
     if (then !== undefined) then();
     else if (!stores.player.getState().playing) {
       for (const [index, one] of together.runs.entries()) {
@@ -118,7 +119,7 @@ export function createComparisonControls(
     player.cancelSeek();
     reportSkippedCommands(dependencies, results);
     time.changed('edited');
-    if (then === undefined && shouldPlayAfterCommand(stores.lesson.getState(), command))
+    if (then === undefined && afterFault === 'play' && !COMMANDS[command.do].awaitsChoice)
       time.play();
     return results[together.runs.indexOf(run)] ?? null;
   };
@@ -140,7 +141,7 @@ export function createComparisonControls(
       together,
       pauseAndMove,
       () => getStepOptions({ session: together, stores }).everyEvent,
-      stores.lesson,
+      own.guide,
     ),
     // Rounds are the same span of time in every cluster.
     ...(hasRounds(together) && { storyForward: time.storyForward, storyBack: time.storyBack }),

@@ -12,10 +12,10 @@ import type { Session } from '../../../session/types';
 import { completeStep } from '../../state/player/completeStep';
 import { findStepBehind } from '../../state/player/stepFinders';
 import { notifyNothingAhead } from '../../state/player/notifyNothingAhead';
-import type { LessonStore } from '../../state/stores/lessonStore';
 import type { RunControls } from '../../state/player/runControls';
 import { stepToExerciseEnd } from '../../state/player/stepToExerciseEnd';
 import type { CombinedSession } from './combinedSession';
+import type { GuideReader } from '../../state/stores/guideTypes';
 
 /** How far ahead to search for the next step, in simulated time. */
 const SEARCH_US = 60_000_000;
@@ -106,11 +106,11 @@ export function createComparisonStepControls(
   together: CombinedSession,
   pauseAndMove: (move: () => void) => void,
   everyEvent: () => boolean,
-  lesson: LessonStore,
+  guide: GuideReader,
 ): PlaybackStepControls {
   const go = (position: RunPosition | null, notFoundKey: string): void => {
     if (position !== null) together.seekIn(position.run, position.event);
-    else notifyNothingAhead(lesson, notFoundKey);
+    else notifyNothingAhead(guide, notFoundKey);
   };
   const forward = (find: EventFinder, notFoundKey: string) => (): void =>
     pauseAndMove(() => {

@@ -16,7 +16,7 @@ import { getDetectionUs } from '../../../session/detectionTime';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
-import { getShownStatus } from '../../state/stores/presentedRunStore';
+import { getShownStatus } from '../../state/context/shownStatus';
 import { createPlayerStore } from '../../state/stores/playerStore';
 import { clearSelection } from '../../state/stores/selectionStore';
 import type { App, ActiveComparison, ComparedCluster } from '../../state/context/appContext';
@@ -38,7 +38,6 @@ import { CombinedSession } from './combinedSession';
 import type { OpenCause } from '../../state/modes/modeTransitions';
 import { isLessonMode } from '../../state/modes/modeTransitions';
 import { copyRun } from '../../state/actions/replaceRun';
-import { restoreScenarioEndTime } from '../../state/stores/lessonStore';
 
 /** Playback starts this long after every cluster has a leader, so that the user sees the leaders. */
 const SETTLED_US = 200_000;
@@ -75,8 +74,8 @@ function showComparison(
   const names = getComparedClusterNames(together.runs);
   const shortNames = names.map(({ short }) => short);
   const { time, span } = createRunStores();
-  const { lesson, branch } = own.stores;
-  const common = { player: createPlayerStore(), time, span, lesson, branch };
+  const { branch } = own.stores;
+  const common = { player: createPlayerStore(), time, span, branch };
   common.player.setState({ playing, pace: own.stores.player.getState().pace });
   const getStores = (index: number): RunStores => ({
     ...(index === 0 ? own.stores : createRunStores()),
@@ -88,6 +87,7 @@ function showComparison(
   const player = createPlaybackDriver({
     session: together,
     stores: first,
+    guide: own.guide,
     frames,
     onSettled: () => front.controls.changed('moved'),
     paceAt: (_, us) => getSharedAutoPlaybackSpeed(together.runs, us),
@@ -145,7 +145,10 @@ function showComparison(
       showComparison(app, setup, { playing: false, cause: 'revise' });
     },
     getTitle: () => getComparisonTitle(together.runs, shortNames),
-    summarize: () => summarizeComparison(together.runs, (run) => getShownStatus(run, first)),
+    summarize: () =>
+      summarizeComparison(together.runs, (run) =>
+        getShownStatus(sides.find(({ app }) => app.session === run)!.app),
+      ),
     leave,
     close: () => {
       for (const cleanUp of cleanups) cleanUp();
@@ -194,14 +197,14 @@ export function haveAllClustersSettled(runs: readonly Session[]): boolean {
 
 /** The user can resume playback. */
 function pauseWhenSettled(
-  { frames, stores, controls }: App,
+  { frames, stores, guide, controls }: App,
   { runs }: CombinedSession,
 ): () => void {
   let wasOver = haveAllClustersSettled(runs);
   return frames.on('after', () => {
     const isNow = haveAllClustersSettled(runs);
     // Do not pause automatically during a lesson, because each lesson step defines its own end.
-    const isOutsideLesson = stores.lesson.getState().active === null;
+    const isOutsideLesson = !guide.getState().ownsRun;
     const isReached = isNow && !wasOver && isOutsideLesson && stores.player.getState().playing;
     wasOver = isNow;
     if (isReached) controls.pause();
@@ -241,7 +244,7 @@ export function startComparison(
   // Other settings leave a lesson, as they do for a single run.
   if (isChanged && isLessonMode(mode.getState())) {
     const { simulate } = own.router.apps;
-    const whole = { algorithm, scenario: restoreScenarioEndTime(stores.lesson, scenario) };
+    const whole = { algorithm, scenario: own.guide.getState().restoreLimit(scenario) };
     copyRun(own, simulate);
     startComparison(simulate, [whole, ...others], cause);
     own.router.show('simulate', cause);

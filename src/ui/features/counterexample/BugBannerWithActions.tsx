@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { Button } from '../../components/Button';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
-import { useApp } from '../../state/context/appContext';
+import { useApp, useGuide } from '../../state/context/appContext';
 import { BugBanner } from '../stage/BugBanner';
 import { compareWithCorrectAlgorithm, reopenWithBug } from './bugActions';
 
@@ -15,7 +15,7 @@ export function BugBannerWithActions({ children }: { readonly children?: ReactNo
   const app = useApp();
   useStore(app.stores.player, (state) => state.opened);
   // A lesson decides which run is open.
-  const isLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
+  const isLesson = useGuide(({ ownsRun }) => ownsRun);
   if (isLesson) return <BugBanner />;
   return (
     <BugBanner>

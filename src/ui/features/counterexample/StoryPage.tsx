@@ -9,8 +9,7 @@ import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { ScreenReaderAnnouncer } from '../../components/ScreenReaderAnnouncer';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { getAlgorithmName } from '../../state/context/algorithmName';
-import { useApp } from '../../state/context/appContext';
-import { pageStore } from '../../state/stores/globalUiStore';
+import { useApp, useGuide } from '../../state/context/appContext';
 import type { PanelId } from '../../state/stores/runViewSettingsStore';
 import { ActionButton } from '../actions/ActionButton';
 import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
@@ -106,7 +105,7 @@ function StoryContent(): ReactNode {
 
 export function StoryPage(props: { readonly presentationControls: ReactNode }): ReactNode {
   const messages = useStore(useApp().stores.view, (state) => state.messages);
-  const present = useStore(pageStore, (state) => state.present);
+  const present = useGuide(({ isProjected }) => isProjected);
   const leave = useLeaveStory();
   return (
     <div className="page page--story" data-messages={messages} data-present={present}>

@@ -56,14 +56,13 @@ export function SolutionDialog(): ReactNode {
 }
 
 /** A lesson cuts its run short, so once its question is answered, the scene's whole run is solved. */
-function getExerciseScenario({ session, stores }: App): Scenario {
-  const { run, response } = stores.lesson.getState().active ?? {};
-  return run && response ? run.scene.scenario : session.toScenario();
+function getExerciseScenario({ session, guide }: App): Scenario {
+  return guide.getState().answered?.run.scene.scenario ?? session.toScenario();
 }
 
 /** Returns the lesson's question, once it is answered. */
-function findAskedQuestion({ stores }: App): AskedQuestion | null {
-  const { run, response } = stores.lesson.getState().active ?? {};
+function findAskedQuestion({ guide }: App): AskedQuestion | null {
+  const { run, response } = guide.getState().answered ?? {};
   const ask = run?.scene.scene.ask;
   const correct = run && response && computeCorrectResponse(run);
   if (!run || !ask || !correct) return null;
@@ -92,7 +91,7 @@ function Solution(): ReactNode {
   if (result === null) return <p>{t('solution.building')}</p>;
   const name = getRunFileName(session);
   // Someone who has just answered the question has no use for a figure to set it.
-  const isLearner = Boolean(app.stores.lesson.getState().active?.response);
+  const isLearner = app.guide.getState().answered !== undefined;
   const renderFigure = (): string =>
     renderBareFigureSvg(runExercise(getExerciseScenario(app), session.algorithm));
   const download = (solution: WorkedSolution): void =>

@@ -16,8 +16,8 @@ import {
 } from '../../../render/leader-bar/LeaderBarBody';
 import { getKeyEventMarkers } from '../../../drawing/leader-bar/keyEventMarkers';
 import { buildLeaderBarLayout } from '../../../drawing/leader-bar/leaderBarLayout';
-import { useApp, useSessionTick } from '../../state/context/appContext';
-import { getShownStatus } from '../../state/stores/presentedRunStore';
+import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
+import { getShownStatus } from '../../state/context/shownStatus';
 import { formatStatus } from '../../lib/labels/formatStatus';
 import { isSmallPage } from '../../lib/pageWidth';
 import { LoopMarkers } from './LoopMarkers';
@@ -29,7 +29,6 @@ import {
   usePlayheadRefs,
   useVisibleTimeSpan,
 } from './leaderBarHooks';
-import { useIsQuizOpen } from '../../state/stores/quizStore';
 
 /** Below this width the bar uses its compact layout, because phones are short of vertical space. */
 const getCompactBreakpointPx = (isMeasured: boolean): number =>
@@ -37,7 +36,8 @@ const getCompactBreakpointPx = (isMeasured: boolean): number =>
 
 export function LeaderBar({ isPresented = false }: { readonly isPresented?: boolean }): ReactNode {
   const { t } = useTranslation();
-  const { session, frames, stores } = useApp();
+  const app = useApp();
+  const { session, frames } = app;
   const root = useRef<HTMLDivElement>(null);
   const widthPx = useElementWidth(root);
   const spanUs = useVisibleTimeSpan();
@@ -49,12 +49,12 @@ export function LeaderBar({ isPresented = false }: { readonly isPresented?: bool
       : TALL_LEADER_BAR_ROWS;
   const runs = useMemo(() => [session], [session]);
   const changeKey = useBarChangeKey(runs, spanUs, widthPx);
-  // Later markers would give away what happens next.
-  const markersUntilUs = useIsQuizOpen()
-    ? session.playhead.us - 1
-    : isPresented
-      ? (getKeyEventMarkers(session).findLast(({ us }) => us <= session.playhead.us)?.us ?? -1)
-      : Infinity;
+  const lastShownUs = useGuide(({ getLastShownUs }) => getLastShownUs)(session);
+  // The time of a marker changes less often than the playhead, so the picture is reused.
+  const markersUntilUs =
+    lastShownUs === Infinity
+      ? Infinity
+      : (getKeyEventMarkers(session).findLast(({ us }) => us <= lastShownUs)?.us ?? -1);
   const picture = useMemo(() => {
     void changeKey;
     return buildLeaderBarLayout(session, spanUs, widthPx, markersUntilUs);
@@ -70,7 +70,7 @@ export function LeaderBar({ isPresented = false }: { readonly isPresented?: bool
     <TimeSlider
       {...{ root, spanUs, widthPx }}
       marks={picture.marks}
-      status={formatStatus(t, session, getShownStatus(session, stores))}
+      status={formatStatus(t, session, getShownStatus(app))}
     >
       <svg width={widthPx} height={rows.height} aria-hidden="true" focusable="false">
         <LeaderBarPatterns />

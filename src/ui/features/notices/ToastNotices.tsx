@@ -6,10 +6,8 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Notice } from '../../state/stores/noticeStore';
 import { closeNotice, noticeStore } from '../../state/stores/noticeStore';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
-import { useApp } from '../../state/context/appContext';
-import { isLessonPanelOpen } from '../../state/stores/lessonStore';
+import { useGuide } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
 
 /** Wall-clock time after which a notice that needs no response is dismissed automatically. */
@@ -29,7 +27,7 @@ export function ToastNotices({
 }): ReactNode {
   const { t } = useTranslation();
   const notices = useStore(noticeStore, (state) => state.notices);
-  if (useStore(pageStore, (state) => state.present) !== isPresented) return null;
+  if (useGuide(({ isProjected }) => isProjected) !== isPresented) return null;
   return (
     <div className="notices" role="log" aria-label={t('notice.region')}>
       {notices.map((notice) => (
@@ -50,8 +48,7 @@ function NoticeCard({ notice }: { readonly notice: Notice }): ReactNode {
     return () => window.clearTimeout(timer);
   }, [id, tone]);
   // Hide "what to watch" notifications during a lesson, which has its own instructions.
-  const { stores } = useApp();
-  const isReplaced = useStore(stores.lesson, isLessonPanelOpen) && tone === 'watch';
+  const isReplaced = useGuide(({ hasPanel }) => hasPanel) && tone === 'watch';
   useEffect(() => {
     if (isReplaced) closeNotice(id);
   }, [isReplaced, id]);

@@ -1,24 +1,17 @@
 /** Shows a notice when the playhead first passes an event at which the model differs from the real system. */
-import type { Session } from '../../../session/types';
 import { showNotice } from '../../state/stores/noticeStore';
-import type { FrameLoop } from '../../lib/frameLoop';
-import type { RunStores } from '../../state/stores/createRunStores';
+import type { App } from '../../state/context/appContext';
+import { getPageApp, getShownApp } from '../../state/context/currentMode';
 
-export function watchModelDeviations(
-  frames: FrameLoop,
-  session: Session,
-  stores: RunStores,
-  isShown: () => boolean,
-): void {
+export function watchModelDeviations(app: App): void {
+  const { frames, session, stores } = app;
   const shown = new Set<string>();
   stores.player.subscribe((now, before) => {
     if (now.opened !== before.opened) shown.clear();
   });
   frames.on('after', () => {
-    // In a lesson or its branch, the notice could give away an answer.
-    const isInLesson =
-      stores.lesson.getState().active !== null || stores.branch.getState()?.origin === 'learn';
-    if (isInLesson || !isShown()) return;
+    // A branch has the secrets of the run that it covers.
+    if (getShownApp(app) !== app || getPageApp(app).guide.getState().hidesDeviations) return;
     for (const { key, text, event, isRoutine } of session.deviations) {
       if (isRoutine || event >= session.playhead.event || shown.has(key)) continue;
       shown.add(key);

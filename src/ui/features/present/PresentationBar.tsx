@@ -15,9 +15,9 @@ import { ToastNotices } from '../notices/ToastNotices';
 import { PlaybackClock, PlaybackDialogHost } from '../playback/PlaybackBar';
 import { isPlainExercise } from './exerciseRounds';
 import { PresentationMenu } from './PresentationMenu';
-import { advancePresentation, stepPresentationBack } from './presentationNavigation';
-import { presentedRun } from './presentedRun';
+import { getPresentedCaption } from './presentedRun';
 import { usePresenterFaults } from './usePresenterFaults';
+import { runClickerAction } from './runClickerAction';
 import './presentationBar.css';
 
 export function PresentationBar(): ReactNode {
@@ -37,7 +37,7 @@ export function PresentationBar(): ReactNode {
             label={t('present.back')}
             icon={StepBack}
             shortcut={formatShortcut({ keys: ['PageUp'] })}
-            onPress={() => stepPresentationBack(app)}
+            onPress={() => runClickerAction(app, 'back')}
           />
           <ActionButton
             action="toggle"
@@ -51,7 +51,7 @@ export function PresentationBar(): ReactNode {
             label={t('present.on')}
             icon={StepForward}
             shortcut={formatShortcut({ keys: ['PageDown'] })}
-            onPress={() => void advancePresentation(app)}
+            onPress={() => runClickerAction(app, 'on')}
           />
         </div>
         <div className="present-bar__status">
@@ -68,13 +68,7 @@ export function PresentationBar(): ReactNode {
         {/* These clusters have no captions to ask the question. */}
         {sides.length > MAX_LABELED_CLUSTERS && (
           <b className="present-bar__prompt" role="status">
-            {!moving &&
-              sides
-                .map(
-                  ({ app: { session, stores } }) =>
-                    presentedRun.getCaption(session, stores)?.prompt,
-                )
-                .find(Boolean)}
+            {!moving && sides.map((side) => getPresentedCaption(side.app)?.prompt).find(Boolean)}
           </b>
         )}
         <FaultButtons />

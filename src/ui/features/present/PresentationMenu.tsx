@@ -22,6 +22,7 @@ import { presentLessonScene } from './presentationNavigation';
 import { usePresenterFaults } from './usePresenterFaults';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
 import { canBranch, canRedo } from '../../state/actions/branchActions';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 /** Below this page width, presentationBar.css hides the fault buttons. */
 const FAULT_BUTTONS_MIN_PX = 880;
@@ -45,7 +46,7 @@ function Items(): ReactNode {
   const faults = usePresenterFaults();
   const isSingle = useComparison() === null;
   const offersPanels = !useIsQuizOpen() && isSingle;
-  const { active } = stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   const rulesAt = active === null ? -1 : findRulesScene(active);
   return (
     <>

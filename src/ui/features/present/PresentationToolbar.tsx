@@ -12,7 +12,6 @@ import { useApp } from '../../state/context/appContext';
 import { presentationModeTexts } from '../../../i18n/en/teach/presentationMode';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { closeNotice, noticeStore } from '../../state/stores/noticeStore';
-import type { RunStores } from '../../state/stores/createRunStores';
 import type { ClickerAction } from './clickerKeys';
 import { listenForClickerKeys } from './clickerKeys';
 import { ExerciseBoard } from './ExerciseBoard';
@@ -21,7 +20,6 @@ import { runClickerAction } from './runClickerAction';
 import { savePresentationOnPageHide } from './restoreAfterReload';
 import { reportBlockedWindow, startBroadcastingNotes } from './presenterWindowConnection';
 import { PresentationBar } from './PresentationBar';
-import { presentationStore } from './presentationStore';
 import {
   scaleTextToScreen,
   enterFullscreen,
@@ -32,20 +30,21 @@ import './presentationMode.css';
 
 export { restorePresentation } from './restoreAfterReload';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
+import { setPresenting } from './presentationGuide';
+import { isPresenting, presentationStore } from '../../state/stores/presentationStore';
 
 registerUiTranslations(presentationModeTexts);
 
 /** The pointer is hidden after this much wall-clock time without movement. */
 const POINTER_IDLE_MS = 3000;
 
-export function togglePresentationMode(stores: RunStores): void {
-  const present = !pageStore.getState().present;
+export function togglePresentationMode({ stores, guide }: App): void {
+  const present = !isPresenting();
   // The steps of a counterexample are what is presented. In a lesson, they would cover the scene.
-  const keepsSteps =
-    stores.view.getState().panel === 'violation' && stores.lesson.getState().active === null;
+  const keepsSteps = stores.view.getState().panel === 'violation' && !guide.getState().ownsRun;
   if (!keepsSteps) stores.view.setState({ panel: null });
-  pageStore.setState({ present, ...(present && { dialog: null }) });
-  presentationStore.setState({ dark: false });
+  if (present) pageStore.setState({ dialog: null });
+  setPresenting(present);
   void (present ? enterFullscreen() : exitFullscreen());
 }
 
@@ -71,7 +70,6 @@ function handleClickerKey(app: App, click: ClickerAction): boolean {
 function usePresentationMode(): void {
   const app = useApp();
   useEffect(() => {
-    const { stores } = app;
     savePresentationOnPageHide(app);
     // A presenter need not answer.
     for (const { id, key } of noticeStore.getState().notices)
@@ -84,7 +82,7 @@ function usePresentationMode(): void {
     ];
     return () => {
       for (const stop of cleanups) stop();
-      resumeOnClickerStart(stores);
+      resumeOnClickerStart(app);
     };
   }, [app]);
 }
@@ -93,13 +91,13 @@ function usePresentationMode(): void {
  * Resumes the lesson when the remote's "start slide show" key is pressed again, because remotes use
  * the same key to end and start a slide show.
  */
-function resumeOnClickerStart(stores: RunStores): void {
+function resumeOnClickerStart(app: App): void {
   const stop = listenForClickerKeys((click) => {
-    const isLeft = stores.lesson.getState().active !== null && !pageStore.getState().present;
+    const isLeft = app.guide.getState().ownsRun && !isPresenting();
     if (!isLeft) stop();
     if (!isLeft || click !== 'start') return false;
     stop();
-    togglePresentationMode(stores);
+    togglePresentationMode(app);
     return true;
   });
 }

@@ -11,9 +11,10 @@ import { isPlainExercise } from './exerciseRounds';
 import { isStepsOpen } from '../../state/actions/stepsActions';
 import { getPendingPresentationStep } from './presentationNavigation';
 import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterFaultActions';
-import { presentationStore } from './presentationStore';
 import type { PresenterNotes, PresenterNotesOption } from './presenterChannel';
 import { describeBranch } from '../branch/describeBranch';
+import { presentationStore } from '../../state/stores/presentationStore';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 /** Lists a question's options. A computed answer is listed as the only option, once it is known. */
 function listAnswers(
@@ -45,7 +46,7 @@ function getGivens(run: SceneDryRun): readonly string[] {
 
 export function buildPresenterNotes(app: App, startedMs: number | null): PresenterNotes {
   const { session, stores } = app;
-  const { active } = stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   const blocked = Object.fromEntries(
     PRESENTER_FAULT_ACTIONS.map((action) => [
       action.id,

@@ -1,7 +1,7 @@
 /** Fullscreen handling and text scaling for presentation mode. */
 import { getPresentationScreenScale } from '../../state/context/stageScale';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { notesWindow } from './notesWindow';
+import { isPresenting } from '../../state/stores/presentationStore';
 
 /**
  * True while the app's own exit request is pending. Presentation mode may be reentered before it
@@ -16,7 +16,7 @@ export async function enterFullscreen(): Promise<void> {
   try {
     await document.documentElement.requestFullscreen({ navigationUI: 'hide' });
     // The input that restored fullscreen may also have ended the presentation.
-    if (!pageStore.getState().present) return await exitFullscreen();
+    if (!isPresenting()) return await exitFullscreen();
     // Where supported, use Keyboard Lock so that the app receives Escape. Holding Escape still
     // exits fullscreen.
     const { keyboard } = navigator as { keyboard?: { lock?(keys: string[]): Promise<void> } };
@@ -63,7 +63,7 @@ export function watchFullscreenExit(): () => void {
   const handleChange = (): void => {
     const isFullscreen = document.fullscreenElement !== null;
     if (wasFullscreen && !isFullscreen) {
-      if (!notesWindow.isEndingFullscreen && pageStore.getState().present) pressEscape();
+      if (!notesWindow.isEndingFullscreen && isPresenting()) pressEscape();
       enterFullscreenOnNextInput();
       notesWindow.isEndingFullscreen = false;
     }

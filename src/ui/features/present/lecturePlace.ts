@@ -5,6 +5,7 @@ import { getActiveApp } from '../../state/context/currentMode';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { restoreScene } from '../lesson/control/lessonController';
 import { isBefore, seekToStop } from './stopNavigation';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 interface Place {
   /** What is presented. Places can be compared only if these are the same. */
@@ -24,8 +25,9 @@ let bookmark: Bookmark | null = null;
 
 /** Returns null in a branch, and while a scene opens. */
 function readPlace(app: App): Place | null {
-  const { session, stores } = getActiveApp(app);
-  const { active: lesson } = stores.lesson.getState();
+  const shown = getActiveApp(app);
+  const { session, stores } = shown;
+  const { active: lesson } = getLessonStore(shown).getState();
   if (stores.branch.getState() !== null || lesson?.phase === 'opens') return null;
   // The last slide has no run, and ends the lecture.
   const subject = lesson
@@ -43,7 +45,7 @@ function isEarlier(a: Place, b: Place): boolean {
   return isBefore(a.playhead, b.playhead);
 }
 
-export function isRewound(): boolean {
+function isRewound(): boolean {
   if (bookmark === null) return false;
   const place = readPlace(bookmark.app);
   return place !== null && isEarlier(place, bookmark.place);
@@ -75,7 +77,7 @@ export function undoRewind(): void {
   if (lesson && lesson.onStage !== app.session.scenario)
     return void restoreScene(app, lesson, playhead);
   seekToStop(app.session, playhead);
-  app.stores.lesson.setState({ active: lesson });
+  getLessonStore(app).setState({ active: lesson });
   app.controls.pause();
 }
 

@@ -1,11 +1,10 @@
 /** Entry points for presentation mode and the presenter's notes, which load on first use. */
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
-import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { readPresentationState } from '../../lib/browserStorage';
-import type { RunStores } from '../../state/stores/createRunStores';
 import { openNotesWindow } from './notesWindow';
+import { isPresenting } from '../../state/stores/presentationStore';
 
 export const loadPresentationMode = () => import('./PresentationToolbar');
 export const LazyPresentationToolbar = createLazyComponent(
@@ -20,13 +19,13 @@ function withPresentationModule(
   return loadPresentationMode().then(callback).catch(notifyLoadFailed);
 }
 
-export function loadAndTogglePresentationMode(stores: RunStores): void {
-  const { present } = pageStore.getState();
+export function loadAndTogglePresentationMode(app: App): void {
+  const present = isPresenting();
   void withPresentationModule(async ({ togglePresentationMode }) => {
     // The toolbar handles the clicker, so it must be there from the first frame.
     await LazyPresentationToolbar.preload();
     // Two requests to leave, such as Esc and a navigation, must not enter again.
-    if (pageStore.getState().present === present) togglePresentationMode(stores);
+    if (isPresenting() === present) togglePresentationMode(app);
   });
 }
 

@@ -24,6 +24,8 @@ import {
 } from './presentationNavigation';
 import { createModeStore } from '../../state/modes/modeStore';
 import { loadComparison } from '../compare/comparisonLauncher';
+import { getLessonStore } from '../../state/stores/lessonStore';
+import { createGuideStore } from '../../state/guides/guideStore';
 
 const noop = (): void => undefined;
 
@@ -32,13 +34,15 @@ async function createTestApp(): Promise<App> {
   const algorithm = (await loadAlgorithmWithProperties('raft'))!;
   const session = createSession({ v: 2, algorithm: 'raft', nodes: 5 }, algorithm);
   const stores = createRunStores();
+  const mode: App['mode'] = createModeStore(session, stores);
+  const guide = createGuideStore({ mode, stores });
   const frames = createFrameLoop({
     request: () => 1,
     cancel: noop,
     hidden: () => false,
     onVisibility: noop,
   });
-  const player = createPlaybackDriver({ session, stores, frames, onSettled: noop });
+  const player = createPlaybackDriver({ session, stores, guide, frames, onSettled: noop });
   const address = {
     edited: noop,
     settled: noop,
@@ -48,23 +52,32 @@ async function createTestApp(): Promise<App> {
   const controls = createRunControls({
     session,
     stores,
+    guide,
     frames,
     player,
     address,
     edit: async () => undefined,
     drawSeed: () => '1',
   });
-  const mode: App['mode'] = createModeStore(session, stores);
   const runAccess = createRunOpenSaveApi(() => app, loadComparison);
   const router = { apps: {}, shown: createStore(() => 'learn'), show: noop };
-  const app = { session, stores, frames, controls, runAccess, mode, router } as unknown as App;
+  const app = {
+    session,
+    stores,
+    guide,
+    frames,
+    controls,
+    runAccess,
+    mode,
+    router,
+  } as unknown as App;
   router.apps = { learn: app };
   return app;
 }
 
 /** Returns the scene, the event, whether the answer is revealed, and what Next will do. */
 function describeState(app: App): string {
-  const { at = -1, revealed = false, page = 0 } = app.stores.lesson.getState().active ?? {};
+  const { at = -1, revealed = false, page = 0 } = getLessonStore(app).getState().active ?? {};
   return `${at + page} ${app.session.playhead.event}${revealed ? ' answered' : ''}: ${getPendingPresentationStep(app)}`;
 }
 

@@ -5,7 +5,6 @@
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
-import { getActiveApp } from '../../state/context/currentMode';
 import type { Notice } from '../../state/stores/noticeStore';
 import { closeNotice, noticeStore, showNotice } from '../../state/stores/noticeStore';
 import { setAnswerRevealed, playSceneWithoutAnswering } from '../lesson/control/sceneAnswers';
@@ -14,13 +13,12 @@ import { getStartEvent } from '../../../narration/rounds/rounds';
 import { goToLessonScene, goToLessonSceneEnd } from '../lesson/control/lessonController';
 import { updateLessonProgress } from '../lesson/control/sceneProgress';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
-import { isAwaitingAnswer } from '../../state/stores/lessonStore';
+import { isAwaitingAnswer, getLessonStore } from '../../state/stores/lessonStore';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import { findNextRound, findPreviousRound, isPlainExercise } from './exerciseRounds';
 import { getNextPresentationStep } from './nextPresentationStep';
 import type { PresentationStep } from './nextPresentationStep';
-import { presentationStore } from './presentationStore';
-import { leaveBranchAtStart, redoLastChange } from '../../state/actions/branchActions';
+import { redoLastChange } from '../../state/actions/branchActions';
 import {
   computePosition,
   computeStart,
@@ -35,14 +33,15 @@ import {
 } from './stopNavigation';
 import { hasOwnSteps, isUntouched } from './presentedSteps';
 import { forgetPlace, recordAdvance, rememberPlace } from './lecturePlace';
-import { quizStore } from '../../state/stores/quizStore';
+import { presentationStore } from '../../state/stores/presentationStore';
 
 /**
  * Returns what the Next button will do in the current lesson. Returns null if no lesson is open, in
  * which case Next plays to the next stop.
  */
-export function getPendingPresentationStep({ session, stores }: App): PresentationStep | null {
-  const { active, isLoading } = stores.lesson.getState();
+export function getPendingPresentationStep(app: App): PresentationStep | null {
+  const { session, stores } = app;
+  const { active, isLoading } = getLessonStore(app).getState();
   if (active === null) return isLoading ? 'wait' : null;
   const isComing = active.onStage !== null && session.scenario !== active.onStage;
   if (isComing) return 'wait';
@@ -56,11 +55,8 @@ export function getPendingPresentationStep({ session, stores }: App): Presentati
 }
 
 export async function advancePresentation(app: App): Promise<void> {
-  if (clearBlackScreen()) return;
-  const quiz = quizStore.getState();
-  if (quiz !== null) return quiz.advance();
   const step = getPendingPresentationStep(app);
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (step === 'wait') return;
   if (app.stores.player.getState().moving) return app.controls.finishAnimation();
   recordAdvance(app);
@@ -77,12 +73,8 @@ export async function advancePresentation(app: App): Promise<void> {
 
 /** Goes back one step in the presentation, undoing the last press of Next. */
 export function stepPresentationBack(app: App): void {
-  if (clearBlackScreen()) return;
-  if (leaveBranchAtStart(app)) return offerRedo(getActiveApp(app));
-  const quiz = quizStore.getState();
-  if (quiz !== null) return quiz.goBack();
   const { session, stores } = app;
-  const { active } = stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (getPendingPresentationStep(app) === 'wait') return;
   // A key in the notes window is no input to this one.
   rememberPlace(app);
@@ -120,8 +112,8 @@ export function stepPresentationBack(app: App): void {
 const hasStops = ({ session }: App, { isNarrated }: ActiveLesson): boolean =>
   !isNarrated && hasCaptions(session);
 
-function turnPage({ stores }: App, active: ActiveLesson, by: 1 | -1): void {
-  stores.lesson.setState({ active: { ...active, page: (active.page ?? 0) + by } });
+function turnPage(app: App, active: ActiveLesson, by: 1 | -1): void {
+  getLessonStore(app).setState({ active: { ...active, page: (active.page ?? 0) + by } });
 }
 
 function jumpTo({ session, controls }: App, stop: Playhead): void {
@@ -144,7 +136,7 @@ function playRunToNextStop(app: App): void {
   showBriefNotice(app, key, null);
 }
 
-function offerRedo(app: App): void {
+export function offerRedo(app: App): void {
   showBriefNotice(app, 'present.leftBranch', {
     key: 'present.redo',
     go: () => redoLastChange(app),
@@ -179,7 +171,7 @@ export function toggleBlackScreen({ controls }: App): void {
  * Restores the audience's screen. Returns true if the screen was black, in which case the key press
  * should do nothing else.
  */
-function clearBlackScreen(): boolean {
+export function clearBlackScreen(): boolean {
   const { dark } = presentationStore.getState();
   if (dark) presentationStore.setState({ dark: false });
   return dark;

@@ -5,7 +5,7 @@ import { takeSentences } from '../../../lib/wordLimit';
 import { findFirst } from '../../../lib/collections/findFirst';
 import type { Micros, TranslatablePhrase } from '../../../engine/protocol';
 import { getStatusAfter } from '../../../measure/statusHistory';
-import { describeStatus } from '../../../narration/captions/currentCaption';
+import { describeStatus, formatCaptionText } from '../../../narration/captions/currentCaption';
 import { describeInitialLeader } from '../../../narration/cluster-status/explainLeadershipStatus';
 import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
 import { KEY_EVENT_KINDS } from '../../../narration/key-events/keyEvent';
@@ -21,28 +21,35 @@ import { changesLeadership } from '../../../narration/steps/stepList';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import { getDetectionUs } from '../../../session/detectionTime';
 import type { RunView } from '../../../session/types';
-import type { RunStores } from '../../state/stores/createRunStores';
-import type { PresentedCaption, PresentedRun } from '../../state/stores/presentedRunStore';
 import { getTimeFormatter } from '../../../i18n/timeFormatter';
 import { formatPhrase } from '../../../narration/phraseFormat';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
-import { isRewound, undoRewind } from './lecturePlace';
 import { iteratePresentedSteps } from './presentedSteps';
+import type { App } from '../../state/context/appContext';
+import type { GuidedCaption } from '../../state/stores/guideTypes';
+import type { ClusterStatus } from '../../../measure/clusterStatus';
+import type { Caption } from '../../../narration/captions/runStepCaption';
 
+interface PresentedCaption extends Partial<Caption> {
+  readonly phrase: Caption['phrase'];
+  /** Sets the sentence apart from the same one at an earlier step. */
+  readonly prefix?: string;
+  /** The question that follows a fault. */
+  readonly prompt?: string;
+}
+
+/** A presented step has the whole width, and a smaller font if it is long. */
+const MAX_CAPTION_CHARS = 150;
 /** About two lines of a caption. */
 const MAX_OPENING_WORDS = 22;
 /** The class does not remember a sentence for longer than this many others. */
 const MAX_REMEMBERED_NEWS = 100;
 
 /** Returns the faults and repairs that have only just happened. A lesson or an exercise asks its own questions. */
-function listFreshFaults(
-  run: RunView,
-  stores: RunStores,
-  { event, us } = run.playhead,
-): readonly KeyEvent[] {
-  const { player, lesson } = stores;
-  if (player.getState().playing) return [];
-  const asksAboutScript = us > 0 && lesson.getState().active === null && !hasRounds(run);
+function listFreshFaults(app: App, { event, us } = app.session.playhead): readonly KeyEvent[] {
+  const { session: run, stores, guide } = app;
+  if (stores.player.getState().playing) return [];
+  const asksAboutScript = us > 0 && !guide.getState().ownsRun && !hasRounds(run);
   const now = getKeyEvents(run).all.filter((one) => one.us === us && one.event < event);
   if (now.some(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY)) return [];
   const faults = now.filter(
@@ -57,7 +64,7 @@ function listFreshFaults(
   if (last === undefined || isToldInRounds(run)) return faults;
   // Dropping a message takes effect in an event of its own, which is still part of the fault.
   const next = findFirst(
-    iteratePresentedSteps(run, stores, last.until, 1),
+    iteratePresentedSteps(app, last.until, 1),
     (step) => run.trace.kind(step.event - 1) !== 'drop',
   );
   const hasMovedOn = next !== undefined && next.event <= event;
@@ -104,47 +111,61 @@ function tell(
   return { ...caption, prefix: i18next.t('present.again', { time }) };
 }
 
-export const presentedRun: PresentedRun = {
-  isRewound,
-  undoRewind,
-  getCaption(run, stores) {
-    const { playing, moving } = stores.player.getState();
-    if (playing) return undefined;
-    const { event, us } = run.playhead;
-    const stop = isToldInRounds(run)
-      ? undefined
-      : findFirst(iteratePresentedSteps(run, stores, event, -1), (one) => one.event <= event);
-    // The sentence of the last stop stays while the picture moves, so that nothing flickers past.
-    const fault = listFreshFaults(run, stores, moving ? stop : undefined).at(-1);
-    if (fault === undefined) {
-      if (stop === undefined) return undefined;
-      const tellStop = (): PresentedCaption =>
-        tell(run, stop.caption, run.trace.timeUs(stop.first), stop.us);
-      if (moving) return tellStop();
-      // A scene may end on a later event of the stop's instant, which is then its point.
-      const isPastStop =
-        stop.event < event && stores.lesson.getState().active?.end?.event === event;
-      if (stop.us === us) return isPastStop ? undefined : tellStop();
-      return describeLastingState(run, stop.us);
-    }
-    // That the leader loses its majority is for the class to find out.
-    return {
-      ...tell(run, { phrase: fault.faultPhrase ?? fault.phrase }, fault.us),
-      prompt: i18next.t('present.predict'),
-    };
-  },
-  getOpening(run, { player }) {
-    const { us, event } = run.playhead;
-    if (us > 0 || event > countStartupEvents(run) || player.getState().playing) return undefined;
-    const description = takeSentences(run.scenario.about ?? '', MAX_OPENING_WORDS);
-    // On its own, "n2 crashes" would read as a caption of the picture.
-    return description && i18next.t('present.opening', { description });
-  },
-  getHeldStatus(run, stores) {
-    const [fault] = listFreshFaults(run, stores);
-    if (fault === undefined) return undefined;
-    const status = getStatusAfter(run.statusChanges, fault.event);
-    // Everybody can see that a crashed node no longer leads.
-    return status.working !== null && run.world.node(status.working).up ? status : undefined;
-  },
-};
+/** Returns undefined where the ordinary caption applies. */
+export function getPresentedCaption(app: App): PresentedCaption | undefined {
+  const { session: run, stores, guide } = app;
+  const { playing, moving } = stores.player.getState();
+  if (playing) return undefined;
+  const { event, us } = run.playhead;
+  const stop = isToldInRounds(run)
+    ? undefined
+    : findFirst(iteratePresentedSteps(app, event, -1), (one) => one.event <= event);
+  // The sentence of the last stop stays while the picture moves, so that nothing flickers past.
+  const fault = listFreshFaults(app, moving ? stop : undefined).at(-1);
+  if (fault === undefined) {
+    if (stop === undefined) return undefined;
+    const tellStop = (): PresentedCaption =>
+      tell(run, stop.caption, run.trace.timeUs(stop.first), stop.us);
+    if (moving) return tellStop();
+    // A scene may end on a later event of the stop's instant, which is then its point.
+    const isPastStop = stop.event < event && guide.getState().end?.event === event;
+    if (stop.us === us) return isPastStop ? undefined : tellStop();
+    return describeLastingState(run, stop.us);
+  }
+  // That the leader loses its majority is for the class to find out.
+  return {
+    ...tell(run, { phrase: fault.faultPhrase ?? fault.phrase }, fault.us),
+    prompt: i18next.t('present.predict'),
+  };
+}
+
+/** Before anything has happened, returns the beginning of the scenario's description. */
+function getOpening({ session: run, stores: { player } }: App): string | undefined {
+  const { us, event } = run.playhead;
+  if (us > 0 || event > countStartupEvents(run) || player.getState().playing) return undefined;
+  const description = takeSentences(run.scenario.about ?? '', MAX_OPENING_WORDS);
+  // On its own, "n2 crashes" would read as a caption of the picture.
+  return description && i18next.t('present.opening', { description });
+}
+
+export function readPresentedCaption(app: App): GuidedCaption | undefined {
+  const { session, mode } = app;
+  const presented = getPresentedCaption(app);
+  const opening = mode.getState().kind === 'run' && getOpening(app);
+  if (opening && !presented?.prompt) return { text: opening };
+  if (presented === undefined) return undefined;
+  const { prefix = '', prompt } = presented;
+  const translate = createPhraseTranslator(i18next, session.algorithm);
+  const say = (phrase: TranslatablePhrase): string => formatPhrase(phrase, translate);
+  const caption = { more: null, us: null, keyEvent: null, ...presented };
+  return { text: prefix + formatCaptionText(session, caption, say, MAX_CAPTION_CHARS), prompt };
+}
+
+export function getHeldStatus(app: App): ClusterStatus | undefined {
+  const { session: run } = app;
+  const [fault] = listFreshFaults(app);
+  if (fault === undefined) return undefined;
+  const status = getStatusAfter(run.statusChanges, fault.event);
+  // Everybody can see that a crashed node no longer leads.
+  return status.working !== null && run.world.node(status.working).up ? status : undefined;
+}

@@ -7,8 +7,8 @@ import { getImportantStep, iterateImportantSteps } from '../../../narration/step
 import { iterateNews } from '../../../narration/steps/news';
 import { iterateStepsAfter, iterateStepsBefore } from '../../../narration/steps/stepList';
 import type { Playhead, RunView } from '../../../session/types';
-import type { RunStores } from '../../state/stores/createRunStores';
 import { getStepOptions } from '../../state/stores/stepsStore';
+import type { App } from '../../state/context/appContext';
 
 /** The position is just after the step. */
 export interface PresentedStep extends Playhead {
@@ -24,18 +24,18 @@ export const hasOwnSteps = (run: RunView): boolean =>
   run.scenario.point?.steps !== undefined && isUntouched(run);
 
 /** While Steps is shown, each press adds a row, unless a lesson sets the stops. */
-const showsEveryStep = (run: RunView, { view, lesson }: RunStores): boolean =>
-  view.getState().panel === 'steps' && lesson.getState().active === null && !hasRounds(run);
+const showsEveryStep = ({ session, stores, guide }: App): boolean =>
+  stores.view.getState().panel === 'steps' && !guide.getState().ownsRun && !hasRounds(session);
 
 /** Yields the steps after `events` events, or else those that have begun by then, the latest first. */
 export function* iteratePresentedSteps(
-  run: RunView,
-  stores: RunStores,
+  app: App,
   events: number,
   by: 1 | -1,
 ): Generator<PresentedStep, void> {
-  if (!showsEveryStep(run, stores)) return yield* iterateImportantSteps(run, events, by);
-  const options = getStepOptions({ session: run, stores });
+  const { session: run } = app;
+  if (!showsEveryStep(app)) return yield* iterateImportantSteps(run, events, by);
+  const options = getStepOptions(app);
   for (const step of (by > 0 ? iterateStepsAfter : iterateStepsBefore)(run, events, options)) {
     const { first, until, us } = step;
     const news = options.everyEvent ? undefined : iterateNews(run, first, 1, until).next().value;
@@ -44,5 +44,5 @@ export function* iteratePresentedSteps(
   }
 }
 
-export const isStop = (run: RunView, stores: RunStores, { caption }: PresentedStep): boolean =>
-  !hasOwnSteps(run) || showsEveryStep(run, stores) || caption.phrase.key === HIGHLIGHT_PHRASE_KEY;
+export const isStop = (app: App, { caption }: PresentedStep): boolean =>
+  !hasOwnSteps(app.session) || showsEveryStep(app) || caption.phrase.key === HIGHLIGHT_PHRASE_KEY;

@@ -10,12 +10,13 @@ import { toggleSteps } from '../../state/actions/stepsActions';
 import { presentLessonScene } from './presentationNavigation';
 import { runClickerAction } from './runClickerAction';
 import { runPresenterFaultAction } from './presenterFaultActions';
-import { presentationStore } from './presentationStore';
 import { notesWindow } from './notesWindow';
 import { buildPresenterNotes } from './buildPresenterNotes';
 import type { PresenterRequest } from './presenterChannel';
 import { openPresenterChannel, postPresenterMessage } from './presenterChannel';
 import { getActiveApp } from '../../state/context/currentMode';
+import { presentationStore, isPresenting } from '../../state/stores/presentationStore';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 /** Identifies this page's channel once the presenter's window has been opened. */
 export interface PresenterConnection {
@@ -46,9 +47,9 @@ export function startBroadcastingNotes(app: App, initial: PresenterConnection): 
   let { startedMs, lessonId } = initial;
   let lastSent = '';
   const broadcast = (): void => {
-    const { active } = app.router.apps.learn.stores.lesson.getState();
+    const { active } = getLessonStore(app.router.apps.learn).getState();
     if (active !== null && active.id !== lessonId) [lessonId, startedMs] = [active.id, null];
-    if (pageStore.getState().present) startedMs ??= Date.now();
+    if (isPresenting()) startedMs ??= Date.now();
     connection = { id: initial.id, startedMs, lessonId };
     const notes = buildPresenterNotes(getActiveApp(app), startedMs);
     const text = JSON.stringify(notes);
@@ -62,8 +63,8 @@ export function startBroadcastingNotes(app: App, initial: PresenterConnection): 
     else handleRequest(getActiveApp(app), message.order);
     broadcast();
   });
-  for (const { stores } of [app, ...Object.values(app.router.apps)])
-    for (const store of [stores.lesson, stores.player, stores.view]) store.subscribe(broadcast);
+  for (const { stores, guide } of [app, ...Object.values(app.router.apps)])
+    for (const store of [guide, stores.player, stores.view]) store.subscribe(broadcast);
   for (const store of [presentationStore, pageStore]) store.subscribe(broadcast);
   window.addEventListener('pagehide', () => postPresenterMessage(channel, { gone: true }));
   window.addEventListener('pageshow', () => {

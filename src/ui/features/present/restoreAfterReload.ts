@@ -1,11 +1,10 @@
 /** Restores presentation mode, the lesson and the presenter's notes after a page reload. */
 import { readLessonText } from '../../../lessons';
-import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { openLesson } from '../lesson/control/lessonController';
 import { openLessonInstance } from '../lesson/control/openLessonInstance';
 import type { LessonInstance } from '../../state/stores/lessonStore';
-import { getLessonAsWritten } from '../../state/stores/lessonStore';
+import { getLessonAsWritten, getLessonStore } from '../../state/stores/lessonStore';
 import { isPractice, isStudentHomework } from '../lesson/control/sceneDisplayRules';
 import type { FirstAnswerCorrectness, SceneResponses } from '../../state/stores/lessonProgress';
 import { savePresentationState, readPresentationState } from '../../lib/browserStorage';
@@ -15,6 +14,8 @@ import { enterFullscreenOnNextInput } from './fullscreen';
 import { isLessonMode } from '../../state/modes/modeTransitions';
 import { setLessonLocation } from '../lesson/control/lessonMode';
 import { waitForSceneOpen } from '../lesson/control/waitForSceneOpen';
+import { isPresenting } from '../../state/stores/presentationStore';
+import { setPresenting } from './presentationGuide';
 
 interface SavedPresentation {
   readonly present: boolean;
@@ -39,9 +40,9 @@ export function savePresentationOnPageHide({ router }: App): void {
   if (isListening) return;
   isListening = true;
   window.addEventListener('pagehide', () => {
-    const { present } = pageStore.getState();
+    const present = isPresenting();
     const sharing = getPresenterConnection();
-    const { active } = router.apps.learn.stores.lesson.getState();
+    const { active } = getLessonStore(router.apps.learn).getState();
     // A student's homework and practice are reopened from the URL.
     const lesson =
       active === null || isStudentHomework(active) || isPractice(active)
@@ -77,7 +78,7 @@ export async function restorePresentation({ router }: App): Promise<void> {
   const { present, sharing, lesson } = JSON.parse(text) as SavedPresentation;
   if (lesson !== null) {
     // A lecture may leave out scenes that its steps continue, so only its URL can rebuild it.
-    const { active } = app.stores.lesson.getState();
+    const { active } = getLessonStore(app).getState();
     const fromUrl = active && getLessonAsWritten(active);
     const read =
       fromUrl && JSON.stringify(fromUrl.lesson) === lesson.text
@@ -94,6 +95,6 @@ export async function restorePresentation({ router }: App): Promise<void> {
   await waitForSceneOpen(app);
   if (sharing !== null) startBroadcastingNotes(app, sharing);
   if (!present) return;
-  pageStore.setState({ present });
+  setPresenting(true);
   enterFullscreenOnNextInput();
 }

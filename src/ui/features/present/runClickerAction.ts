@@ -1,23 +1,24 @@
 /** Performs a clicker action, whichever window received the key. */
+import { leaveBranchAtStart, returnFromBranch } from '../../state/actions/branchActions';
 import type { App } from '../../state/context/appContext';
+import { getActiveApp } from '../../state/context/currentMode';
 import type { ClickerAction } from './clickerKeys';
-import {
-  toggleBlackScreen,
-  stepPresentationBack,
-  advancePresentation,
-} from './presentationNavigation';
-import { presentationStore } from './presentationStore';
-import { returnFromBranch } from '../../state/actions/branchActions';
+import { presentationGuide } from './presentationGuide';
+import { clearBlackScreen, offerRedo, toggleBlackScreen } from './presentationNavigation';
 
 export function runClickerAction(app: App, click: ClickerAction): void {
   const { stores, controls } = app;
   const { playing, moving } = stores.player.getState();
-  const isPlainRun = stores.lesson.getState().active === null;
-  if (click === 'return' && returnFromBranch(app)) return;
-  if (click === 'dark') toggleBlackScreen(app);
-  else if (click === 'back' || click === 'return') stepPresentationBack(app);
-  else if (click === 'pause' && moving) controls.pause();
-  else if (click === 'pause' && (playing || isPlainRun) && !presentationStore.getState().dark)
-    controls.toggle();
-  else if (click !== 'start') void advancePresentation(app);
+  const shown = app.guide.getState();
+  // The notes window already presents while this one does not.
+  const guide = shown.isProjected || shown.coversInspector ? shown : presentationGuide(shown);
+  if (click === 'start' || (click === 'return' && returnFromBranch(app))) return;
+  if (click === 'dark') return toggleBlackScreen(app);
+  if (clearBlackScreen()) return;
+  if (click === 'back' || click === 'return') {
+    if (leaveBranchAtStart(app)) offerRedo(getActiveApp(app));
+    else guide.back(app);
+  } else if (click === 'pause' && moving) controls.pause();
+  else if (click === 'pause' && (playing || !guide.ownsRun)) controls.toggle();
+  else guide.next(app);
 }

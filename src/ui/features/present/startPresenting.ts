@@ -3,13 +3,11 @@ import { scenarioHighlightHooks } from '../../../narration/key-events/keyEventLi
 import { isAnswerReached } from '../../../session/exercises/exerciseAnswer';
 import type { App } from '../../state/context/appContext';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
-import { pageStore } from '../../state/stores/globalUiStore';
-import { presentedRunStore } from '../../state/stores/presentedRunStore';
 import { isPlainExercise } from './exerciseRounds';
-import { presentedRun } from './presentedRun';
 import { isUntouched } from './presentedSteps';
 import { computeStart, seekToStop } from './stopNavigation';
 import { watchPlace } from './lecturePlace';
+import { isPresenting, presentationStore } from '../../state/stores/presentationStore';
 
 /** False if the user has changed the run, or has paused it at a moment to show. */
 function shouldRewind(app: App): boolean {
@@ -26,19 +24,18 @@ function shouldRewind(app: App): boolean {
   return playing || event === 0 || isAtHighlight || isAtRunEnd(session);
 }
 
-/**
- * Pauses, goes to the beginning of an untouched scenario, and takes over the captions until
- * presentation mode ends. Does nothing if the presentation has already started.
- */
+let hasStarted = false;
+
+/** Pauses, and goes to the beginning of an untouched scenario. Does nothing if the presentation has already started. */
 export function startPresenting(app: App): void {
-  if (presentedRunStore.getState() !== null || !pageStore.getState().present) return;
-  presentedRunStore.setState(presentedRun, true);
+  if (hasStarted || !isPresenting()) return;
+  hasStarted = true;
   if (shouldRewind(app)) seekToStop(app.session, computeStart(app.session));
   app.controls.pause();
   const stopWatching = watchPlace(app);
-  const unsubscribe = pageStore.subscribe(({ present }) => {
-    if (present) return;
-    presentedRunStore.setState(null, true);
+  const unsubscribe = presentationStore.subscribe(() => {
+    if (isPresenting()) return;
+    hasStarted = false;
     stopWatching();
     unsubscribe();
   });

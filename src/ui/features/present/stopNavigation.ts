@@ -31,15 +31,12 @@ export const hasCaptions = (session: Session): boolean =>
 type Stop = Playhead & { readonly toldAt?: number };
 
 /** Returns the nearest stop in the direction `by` that matches. */
-function findStop(
-  { session, stores }: App,
-  by: 1 | -1,
-  matches: (stop: Playhead) => boolean,
-): Stop | undefined {
+function findStop(app: App, by: 1 | -1, matches: (stop: Playhead) => boolean): Stop | undefined {
+  const { session } = app;
   const runs = getRuns(session);
   if (runs.length === 1) {
-    const steps = iteratePresentedSteps(session, stores, session.playhead.event, by);
-    return findFirst(steps, (step) => isStop(session, stores, step) && matches(step));
+    const steps = iteratePresentedSteps(app, session.playhead.event, by);
+    return findFirst(steps, (step) => isStop(app, step) && matches(step));
   }
   // Compared clusters share only their clock, so they stop after all events of an instant.
   const toStop = ({ us }: { readonly us: Micros }): Playhead => ({

@@ -24,7 +24,7 @@ export function usePresenterFaults(): readonly OfferedFault[] {
   const { t } = useTranslation();
   useSessionTick();
   // Faults become possible once a scene has opened.
-  useStore(app.stores.lesson, ({ active }) => active?.phase);
+  useStore(app.guide);
   const omitted = hasCutLinksOrBlockedMessages(app.session) ? 'cut' : 'heal';
   return PRESENTER_FAULT_ACTIONS.filter(({ id }) => id !== omitted).map((action) => {
     const reason = getPresenterActionBlockReason(app, action);

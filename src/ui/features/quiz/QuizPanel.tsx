@@ -7,7 +7,6 @@ import { useStore } from 'zustand';
 import { getOptionLetter } from '../../../lessons/answerOptionLetters';
 import { Button } from '../../components/Button';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { closeQuiz } from '../../state/stores/quizStore';
 import { AppliedRule } from '../rules/AppliedRule';
 import { explainOutcome } from '../rules/appliedRules';
@@ -18,6 +17,7 @@ import { currentQuiz } from './openQuiz';
 import { QuestionBadge } from './QuestionBadge';
 import type { Question } from './questions';
 import type { Quiz } from './quiz';
+import { useGuide } from '../../state/context/appContext';
 import './quiz.css';
 
 export { toggleQuiz } from './openQuiz';
@@ -107,7 +107,7 @@ function Body({ title, isPolite = false, children }: BodyProps): ReactNode {
 
 function Asking({ quiz, question }: QuestionProps): ReactNode {
   const { t } = useTranslation();
-  const present = useStore(pageStore, (state) => state.present);
+  const present = useGuide(({ isProjected }) => isProjected);
   const { node, options, step } = question;
   const skip = t(present ? 'quizMe.reveal' : 'quizMe.skip');
   return (

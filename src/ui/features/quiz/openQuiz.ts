@@ -14,10 +14,9 @@ import { isPlainMode } from '../../state/modes/modeTransitions';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { clearRunNotices, showNotice } from '../../state/stores/noticeStore';
 import { closeQuiz, quizStore } from '../../state/stores/quizStore';
-import { describeBefore, describeRule } from './describeQuestion';
 import { findDecisionTable, listDecisions } from '../rules/decisions';
-import type { QuizView } from './quiz';
 import { Quiz } from './quiz';
+import { createQuizGuide } from './quizGuide';
 
 registerUiTranslations(quizMeTexts);
 
@@ -41,14 +40,7 @@ function refuse(app: App): boolean {
   return key !== null;
 }
 
-function getCaption({ session }: App, view: QuizView): string | null {
-  if (view.phase === 'asking') return describeBefore(view.question);
-  if (view.phase === 'answered') return describeRule(session, view.question);
-  return view.phase === 'moving' ? '' : null;
-}
-
 function connect(quiz: Quiz): void {
-  const { advance, goBack } = quiz;
   const { router } = quiz.app;
   const page = getPageApp(quiz.app);
   const follow = (): void => {
@@ -69,10 +61,7 @@ function connect(quiz: Quiz): void {
     ...[...watched, router.shown, pageStore].map((store) =>
       store.subscribe(() => queueMicrotask(follow)),
     ),
-    quiz.view.subscribe((view) => {
-      const message = view.phase === 'asking' ? view.question.step.event.message : null;
-      quizStore.setState({ caption: getCaption(quiz.app, view), message, advance, goBack }, true);
-    }),
+    quiz.view.subscribe((view) => quizStore.setState({ guide: createQuizGuide(quiz, view) }, true)),
     quizStore.subscribe((open) => {
       if (open !== null) return;
       for (const stop of stops) stop();
@@ -88,7 +77,7 @@ export function toggleQuiz(anyApp: App): void {
   const shown = getShownApp(anyApp);
   if (isRunHidden(shown) || pageStore.getState().loadError !== null || refuse(shown)) return;
   // A lesson keeps its place, and the quiz plays a copy of its scene.
-  if (shown.stores.lesson.getState().active !== null) openSceneAsBranch(shown);
+  if (shown.guide.getState().ownsRun) openSceneAsBranch(shown);
   const quiz = new Quiz(getShownApp(anyApp));
   pageStore.setState({ dialog: null });
   clearRunNotices();

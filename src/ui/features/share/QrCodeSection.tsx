@@ -4,9 +4,9 @@ import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { encode, renderSVG } from 'uqr';
 import { downloadText } from '../../lib/download';
-import { pageStore } from '../../state/stores/globalUiStore';
 import { ExportButton } from '../notices/ExportButton';
 import { revealOnMount } from '../../lib/revealOnMount';
+import { useGuide } from '../../state/context/appContext';
 
 /** The bytes that the largest code holds. A URL is ASCII. */
 const MAX_URL_LENGTH = 2953;
@@ -40,7 +40,7 @@ function QrCode({ url }: { readonly url: string }): ReactNode {
 
 export function QrCodeSection({ url }: { readonly url: string }): ReactNode {
   const { t } = useTranslation();
-  const [isOpen, setOpen] = useState(pageStore.getState().present);
+  const [isOpen, setOpen] = useState(useGuide(({ isProjected }) => isProjected));
   return (
     <details
       className="disclosure divided"

@@ -21,7 +21,6 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { QuickAction } from '../../state/player/quickNodeActions';
 import { QUICK_ACTIONS } from '../../state/player/quickNodeActions';
 import { isSmallPage } from '../../lib/pageWidth';
-import { pageStore } from '../../state/stores/globalUiStore';
 
 export interface NodeToolbarProps {
   readonly node: NodeId;
@@ -51,7 +50,13 @@ const NARROW_PX = 560;
 const MARGINS_PX = 24;
 
 /** Chooses the toolbar layout and position that cover the least of the cluster drawing. */
-function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width: number): void {
+function positionToolbar(
+  bar: HTMLElement,
+  scene: StageScene,
+  id: NodeId,
+  width: number,
+  isProjected: boolean,
+): void {
   if (!scene.nodes.some((one) => one.id === id)) return;
   const anchor = createNodePopoverAnchor(scene, id);
   const narrow = width < NARROW_PX;
@@ -61,7 +66,7 @@ function positionToolbar(bar: HTMLElement, scene: StageScene, id: NodeId, width:
   };
   let best: (PopoverPosition & { readonly name: string }) | null = null;
   // An audience has to read what the presenter chooses. On a phone, the icons have labels.
-  const needsLabels = pageStore.getState().present && !isSmallPage();
+  const needsLabels = isProjected && !isSmallPage();
   for (const { name, handicap } of LAYOUTS) {
     if (needsLabels ? name === 'is-icons' && best !== null : narrow && name !== 'is-icons')
       continue;
@@ -115,7 +120,7 @@ function listToolbarActions(run: RunView, node: NodeId, t: TFunction): readonly 
 export function NodeToolbar(props: NodeToolbarProps): ReactNode {
   const { node, scene, width, focus, onClose, onMore } = props;
   const { t } = useTranslation();
-  const { session, controls } = useApp();
+  const { session, controls, guide } = useApp();
   useSessionTick();
   const bar = useRef<HTMLDivElement>(null);
   const [isColumn, setIsColumn] = useState(true);
@@ -126,9 +131,9 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
   useLayoutEffect(() => {
     const now = scene();
     if (bar.current === null || now === null) return;
-    positionToolbar(bar.current, now, node, width);
+    positionToolbar(bar.current, now, node, width, guide.getState().isProjected);
     setIsColumn(bar.current.classList.contains('is-column'));
-  }, [node, scene, width, count]);
+  }, [node, scene, width, count, guide]);
 
   useCloseOnRegroup(session.world.groups, onClose);
 

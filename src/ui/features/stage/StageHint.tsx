@@ -2,9 +2,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/appContext';
+import { useApp, useGuide } from '../../state/context/appContext';
 import { suggestionStore } from '../../state/stores/completedSuggestionsStore';
-import { pageStore } from '../../state/stores/globalUiStore';
 import type { StageHandles } from './useStageRendering';
 
 /** More nodes than this are counted instead of named. */
@@ -22,7 +21,7 @@ export function StageHint({ sceneStore }: Pick<StageHandles, 'sceneStore'>): Rea
   // A declared layout has headings or panels where a disc leaves room for the invitation.
   const isCornerTaken = useStore(sceneStore, ({ scene }) => Boolean(scene?.figures));
   const isZoomed = useStore(stores.view, ({ zoom }) => zoom !== null);
-  const isPresenting = useStore(pageStore, ({ present }) => present);
+  const isPresenting = useGuide(({ isProjected }) => isProjected);
   const hasSwiped = useStore(suggestionStore, ({ done }) => done.includes('swipe'));
   const formatNodes = (ids: readonly string[]): string =>
     ids.length > MAX_NAMED_NODES ? t('stage.cut.many', { count: ids.length }) : ids.join(', ');

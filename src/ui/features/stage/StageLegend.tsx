@@ -1,12 +1,11 @@
 /** Supplies the legend with the symbols that are currently drawn in the cluster view. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/appContext';
+import { useApp, useGuide } from '../../state/context/appContext';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { useHasPainted } from '../../lib/useHasPainted';
-import { pageStore } from '../../state/stores/globalUiStore';
 import type { StageHandles } from './useStageRendering';
 
 const loadLegend = () => import('../legend/Legend');
@@ -25,7 +24,7 @@ export function StageLegend({
   const scene = useStore(sceneStore, (now) =>
     now.algorithm === session.algorithm ? now.scene : null,
   );
-  const present = useStore(pageStore, (state) => state.present);
+  const present = useGuide(({ isProjected }) => isProjected);
   const isReady = useHasPainted() && scene !== null;
   const placeholder = <div className="legend" />;
   return (

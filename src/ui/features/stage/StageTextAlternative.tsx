@@ -15,8 +15,8 @@ import { isNotableMessage } from '../../../narration/key-events/notableEvents';
 import { getMessageAppearance } from '../../../drawing/messages/messageAppearance';
 import { formatMessageLabel } from '../../../narration/formatMessageName';
 import type { InFlightMessage, RunView } from '../../../session/types';
-import { useApp, useSessionTick } from '../../state/context/appContext';
-import { getShownStatus } from '../../state/stores/presentedRunStore';
+import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
+import { getShownStatus } from '../../state/context/shownStatus';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import { screenReaderTexts } from '../../../i18n/en/screenReader';
 import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
@@ -59,16 +59,17 @@ interface Props {
 export function StageTextAlternative({ visible = false, clusterName }: Props): ReactNode {
   const { t } = useTranslation();
   const times = useTimeFormatter();
-  const { session, stores } = useApp();
+  const app = useApp();
+  const { session, stores } = app;
   const { algorithm } = session;
   const words = useMemo(() => createAlgorithmTranslator(t, () => algorithm), [t, algorithm]);
   const playing = useStore(stores.player, (state) => state.playing);
   const messages = useStore(stores.view, (state) => state.messages);
-  const isLesson = useStore(stores.lesson, ({ active }) => active !== null);
+  const isLesson = useGuide(({ ownsRun }) => ownsRun);
   useSessionTick();
   const { playhead, world, ended } = session;
   const time = times.instant(playhead.us);
-  const status = getShownStatus(session, stores);
+  const status = getShownStatus(app);
   const held = world.holding.length > 0;
   // A lesson cuts its run short, for example until the question is answered.
   const over = !isLesson && ended?.reason !== 'held' && isAtRunEnd(session);

@@ -13,9 +13,7 @@ import { closeActionMenu } from '../../state/stores/actionMenuStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
-import { getLessonLayout } from '../../state/context/lessonLayout';
 import { useThrowToBoundary } from '../../components/ErrorBoundary';
-import { presentedRunStore } from '../../state/stores/presentedRunStore';
 import type { StageHandle } from '../../state/context/gestureState';
 import { StageRenderer } from './stageRenderer';
 import type { StageRendererOptions } from './stageRenderer';
@@ -27,7 +25,6 @@ import {
   nodeMarkToSummary,
 } from '../../lib/labels/nodeDescriptionsAndLabels';
 import { panNodeIntoView, clampZoomToStage } from '../../state/actions/zoomGestures';
-import { quizStore } from '../../state/stores/quizStore';
 
 /** The minimum wall-clock time between updates of React with the latest drawing. */
 const PUBLISH_INTERVAL_MS = 250;
@@ -79,12 +76,14 @@ interface MutableStageState {
 }
 
 function getCurrentView(
-  { session, stores }: App,
+  app: App,
   mutable: MutableStageState,
   words: StageViewOptions['words'],
 ): StageRendererOptions {
+  const { stores } = app;
+  const guide = app.guide.getState();
   const { messages, positions, zoom, named } = stores.view.getState();
-  const { present, plainLabels } = pageStore.getState();
+  const { plainLabels } = pageStore.getState();
   const { node, partitionGroup, message, pointed } = stores.selection.getState();
   const { subject } = stores.acts.getState();
   const [a, b] = mutable.hovered;
@@ -97,16 +96,16 @@ function getCurrentView(
     positions,
     zoom,
     named: a === undefined || b !== undefined ? named : [...named, a],
-    present: present && !mutable.isBare,
-    status: presentedRunStore.getState()?.getHeldStatus(session, stores),
+    present: guide.isProjected && !mutable.isBare,
+    status: guide.getHeldStatus(app),
     isBare: mutable.isBare,
-    chooseLayout: getLessonLayout(stores) && stores.lesson.getState().active?.chooseLayout,
+    chooseLayout: guide.chooseLayout,
     selected: node,
     gathered: partitionGroup,
     pickedMessage:
       message ??
       pointed ??
-      quizStore.getState()?.message ??
+      guide.pointedMessage ??
       (subject?.of === 'message' ? subject.sent : null),
     pickedLink: subject?.of === 'link' ? [subject.from, subject.to] : hoveredLink,
     stroke: mutable.stroke,
@@ -128,12 +127,12 @@ function startPainting(
   publish: (state: StageSnapshotState) => void,
   fail: (error: unknown) => void,
 ): () => void {
-  const { session, frames, stores } = app;
+  const { session, frames, stores, guide } = app;
   const measure = (): void => {
     const fit = mutable.isBare
       ? Math.max(MIN_BARE_SCALE, svg.clientWidth / BARE_WIDTH_PX)
       : Infinity;
-    const unit = Math.min(fit, getStageScale(svg.clientWidth));
+    const unit = Math.min(fit, getStageScale(svg.clientWidth, guide.getState().isProjected));
     mutable.unit = unit;
     mutable.width = svg.clientWidth / unit;
     mutable.height = svg.clientHeight / unit;
@@ -163,11 +162,11 @@ function startPainting(
     fail,
   );
   const wake = (): void => frames.invalidate();
-  const { selection, view, tool, acts, lesson } = stores;
-  const viewStores = [selection, view, tool, acts, lesson, pageStore, quizStore] as const;
+  const { selection, view, tool, acts } = stores;
+  const viewStores = [selection, view, tool, acts, guide, pageStore] as const;
   const cleanups = viewStores.map((store) => store.subscribe(wake));
-  const remeasure = pageStore.subscribe(({ present }, before) => {
-    if (present !== before.present) measure();
+  const remeasure = guide.subscribe(({ isProjected }, before) => {
+    if (isProjected !== before.isProjected) measure();
   });
   return () => {
     off();

@@ -5,21 +5,15 @@ import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { RunBranch } from '../../../session/commands/branchRun';
 import { branchRun } from '../../../session/commands/branchRun';
 import { getDetectionUs } from '../../../session/detectionTime';
-import { isScormPackage } from '../../lib/detectHosting';
 import type { App } from '../context/appContext';
 import { getActiveApp, getComparison, getShownApp } from '../context/currentMode';
 import type { OpenCause } from '../modes/modeTransitions';
-import { pageStore } from '../stores/globalUiStore';
 import { selectNode } from '../stores/selectionStore';
 import { replaceRun } from './replaceRun';
-import { presentedRunStore } from '../stores/presentedRunStore';
+import { getLessonStore } from '../stores/lessonStore';
+import { isPresenting } from '../stores/presentationStore';
 
-/** Graded work has no branches. A scene that is still opening is about to replace the run. */
-export function canBranch({ stores }: App): boolean {
-  const { instance, phase } = stores.lesson.getState().active ?? {};
-  const isGraded = instance?.purpose === 'homework' || instance?.purpose === 'preview';
-  return !isScormPackage && !isGraded && phase !== 'opens';
-}
+export const canBranch = ({ guide }: App): boolean => guide.getState().canBranch;
 
 /** True if the run has no room for a fault at the playhead. */
 function isOffScript({ session, stores, mode }: App): boolean {
@@ -28,7 +22,7 @@ function isOffScript({ session, stores, mode }: App): boolean {
   if (branch !== null) return playhead.event < (branch.start?.event ?? Infinity);
   const leftUs = (getRunEndUs(scenario) ?? Infinity) - playhead.us;
   if (leftUs <= 0) return true;
-  const { active, writing } = stores.lesson.getState();
+  const { active, writing } = getLessonStore({ mode }).getState();
   if (active !== null)
     return active.phase === 'seen' || active.loaded.lesson.scenes[active.at]?.task === undefined;
   // Acting earlier in a branch that was opened from its link would drop this command.
@@ -41,9 +35,9 @@ function isOffScript({ session, stores, mode }: App): boolean {
   if (writing || kind === 'program' || scenario.branch !== undefined) return false;
   // While exploring, the user edits the faults that both versions of the algorithm get.
   if (kind === 'counterexample') return stores.view.getState().panel === 'violation';
-  if (presentedRunStore.getState()?.isRewound()) return true;
+  if (isPresenting()) return true;
   // An exercise in milliseconds has a stop time and the delay of each link.
-  const isFixed = pageStore.getState().present || scenario.network?.links !== undefined;
+  const isFixed = scenario.network?.links !== undefined;
   return (
     scenario.timing === 'textbook' ||
     // A failover takes a detection and an election.
@@ -105,9 +99,9 @@ export function branchForCommand(
 }
 
 /** Leaves the branch for where the user was, before a presenter's rewind. Returns false outside a branch. */
-export function returnFromBranch({ router }: App): boolean {
-  if (!router.leaveBranch()) return false;
-  presentedRunStore.getState()?.undoRewind();
+export function returnFromBranch(app: App): boolean {
+  if (!app.router.leaveBranch()) return false;
+  getShownApp(app).guide.getState().onReturn?.();
   return true;
 }
 

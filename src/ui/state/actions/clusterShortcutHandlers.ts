@@ -18,9 +18,7 @@ import {
 } from '../player/quickNodeActions';
 import { startKeyboardNodeMove } from './keyboardNodeMove';
 import type { RunStores } from '../stores/createRunStores';
-import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import { openNetworkSettings } from './runMenuChoice';
-import { closeQuiz, quizStore } from '../stores/quizStore';
 
 /**
  * Calls `act` with the nth electable node, counting from 1, if that node exists. If any node is
@@ -153,19 +151,13 @@ export function partitionNetwork({ session, controls, stores }: App, node: NodeI
   controls.act({ do: 'partition', groups: [...sides, ['rest']] });
 }
 
-/**
- * Cancels one thing per press: the menu, selection, loop, and finally the panel or
- * presentation mode.
- */
-export function handleEscape({ frames, modes, stores }: App): void {
+/** Cancels one thing per press: the menu, the selection, and then what the guide has open. */
+export function handleEscape(app: App): void {
+  const { frames, guide, stores } = app;
   const { node, message, partitionGroup } = stores.selection.getState();
   if (stores.acts.getState().subject !== null) closeActionMenu(stores.acts);
   else if (node !== null || message !== null || partitionGroup.length > 0)
     clearSelection(stores.selection);
-  else if (quizStore.getState() !== null) closeQuiz();
-  else if (clearPlaybackLoop(stores.time)) frames.invalidate();
-  else if (pageStore.getState().present && stores.view.getState().panel === null)
-    modes.togglePresentation(stores);
-  else stores.view.setState({ panel: null });
+  else guide.getState().escape(app);
   frames.invalidate();
 }

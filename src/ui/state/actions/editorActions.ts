@@ -1,4 +1,4 @@
-/** Opens and closes the program editor and the lesson editor. */
+/** Opens and closes the program editor. */
 import type { App } from '../context/appContext';
 import { getComparison, getPageApp, getShownApp } from '../context/currentMode';
 import { pageStore } from '../stores/globalUiStore';
@@ -32,12 +32,4 @@ export function closeProgramEditor({ router }: App): void {
   if (code.session.scenario.program === undefined || getComparison(code) !== null)
     return router.returnToSimulate();
   takeRunTo(code, 'simulate');
-}
-
-/** The lesson editor is not a mode, because it stays open while the author opens runs to add as scenes. */
-export function openLessonEditorPanel(app: App): void {
-  app.router.leaveBranch();
-  closeProgramEditor(app);
-  if (pageStore.getState().index !== null) void app.modes.showPage('simulate');
-  app.router.apps.simulate.stores.lesson.setState({ writing: true });
 }

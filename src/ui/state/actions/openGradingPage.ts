@@ -2,19 +2,18 @@
 import { createStore } from 'zustand/vanilla';
 import type { LoadedLesson } from '../../../lessons';
 import type { App } from '../context/appContext';
-import type { ActiveLesson } from '../stores/lessonStore';
 
 export interface GradingRequest {
   /** Defaults to the lesson that was open. */
-  readonly lesson?: LoadedLesson;
-  readonly wasOpen?: ActiveLesson | null;
+  readonly lesson?: LoadedLesson | undefined;
   /** A homework submission to add, as its link or its file's text. */
   readonly submission?: string;
 }
 
 export const gradingRequestStore = createStore<GradingRequest | null>(() => null);
 
-export function openGradingPage({ stores, modes }: App, request: GradingRequest = {}): void {
-  gradingRequestStore.setState({ wasOpen: stores.lesson.getState().active, ...request }, true);
+export function openGradingPage({ guide, modes }: App, request: GradingRequest = {}): void {
+  const lesson = request.lesson ?? guide.getState().findGradableLesson?.();
+  gradingRequestStore.setState({ ...request, lesson }, true);
   void modes.navigate({ kind: 'index', view: 'grade' });
 }

@@ -16,7 +16,6 @@ import {
 import { getSelectableSpeeds } from '../../../narration/pacing/autoPlaybackSpeed';
 import type { App } from '../context/appContext';
 import { isAtRunEnd } from '../player/isAtRunEnd';
-import { isAwaitingAnswer, isAtLessonSceneEnd } from '../stores/lessonStore';
 import { setLoopMarker, togglePlaybackDialog } from '../stores/timeNavigationStore';
 import { toggleEventHold } from './clusterShortcutHandlers';
 import type { PageActionTable } from './pageActionTypes';
@@ -25,11 +24,11 @@ import { leaveBranchAtStart } from './branchActions';
 const getAtStartReason = ({ session }: App): string | null =>
   session.playhead.event === 0 ? 'time.atStart' : null;
 
-function getAtEndReason({ session, stores }: App): string | null {
-  const lesson = stores.lesson.getState();
-  if (!isAtRunEnd(session) && !isAtLessonSceneEnd(lesson, session.playhead)) return null;
-  const { active } = lesson;
-  if (active !== null) return isAwaitingAnswer(active) ? 'time.atQuestion' : 'time.atSceneEnd';
+function getAtEndReason({ session, guide }: App): string | null {
+  const { end, ownsRun, isAsking } = guide.getState();
+  const { event, us } = session.playhead;
+  if (!isAtRunEnd(session) && !(end && event >= end.event && us >= end.us)) return null;
+  if (ownsRun) return isAsking ? 'time.atQuestion' : 'time.atSceneEnd';
   return session.ended?.reason === 'held' ? 'time.held' : 'time.atEnd';
 }
 

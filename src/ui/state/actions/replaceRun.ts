@@ -2,7 +2,6 @@
 import type { Algorithm } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
-import { restoreScenarioEndTime } from '../stores/lessonStore';
 import { seekToStart, skipStartupEvents } from '../player/seekToStart';
 import type { App } from '../context/appContext';
 import type { OpenCause } from '../modes/modeTransitions';
@@ -39,7 +38,7 @@ export function replaceRun(app: App, run: Run, cause: OpenCause, at?: number): v
 
 /** Gives `to` the run of `from`, without its panels. Only a program's run keeps its position. */
 export function copyRun(from: App, to: App): void {
-  const scenario = restoreScenarioEndTime(from.stores.lesson, from.session.toScenario());
+  const scenario = from.guide.getState().restoreLimit(from.session.toScenario());
   const { algorithm, playhead, frontier } = from.session;
   replaceRun(to, { scenario, algorithm }, 'open');
   if (scenario.program !== undefined) {

@@ -107,7 +107,7 @@ export const TOOL_PAGE_ACTIONS = {
     button: 'Present',
     keys: ['f'],
     icon: Presentation,
-    go: ({ modes, stores }) => modes.togglePresentation(stores),
+    go: (app) => app.modes.togglePresentation(app),
   },
   quizMe: {
     group: 'page',

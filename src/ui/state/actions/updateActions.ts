@@ -5,7 +5,6 @@ import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorag
 import { isScormPackage } from '../../lib/detectHosting';
 import { findEntryScript } from '../../lib/offline/entryScript';
 import { findOwnEntryScript } from '../../lib/offline/serviceWorkerSupport';
-import { pageStore } from '../stores/globalUiStore';
 import { showNotice } from '../stores/noticeStore';
 
 registerUiTranslations(offlineTexts);
@@ -26,9 +25,9 @@ function showUpdateNotice(): void {
   showNotice({ key: 'offline.newer', values: {}, tone: 'info', way, isPageWide: true });
 }
 
-/** Does not interrupt a presentation. */
-export async function offerUpdate(): Promise<void> {
-  if ((await findOutdatedScript()) !== null && !pageStore.getState().present) showUpdateNotice();
+/** `isBusy` says whether a notice would interrupt the user. */
+export async function offerUpdate(isBusy: () => boolean): Promise<void> {
+  if ((await findOutdatedScript()) !== null && !isBusy()) showUpdateNotice();
 }
 
 /** Call when this version cannot open what the URL names. A newer one may. */

@@ -4,7 +4,6 @@ import type { Scenario } from '../../../scenario/types';
 import { closeDialogAndFocusCaption } from '../actions/closeDialog';
 import type { App } from '../context/appContext';
 import type { BrowserHistoryMode } from '../context/runOpenSaveApiTypes';
-import { pageStore } from '../stores/globalUiStore';
 import { markAsLatest } from '../stores/latestActivity';
 import type { ExampleScenario } from './scenarios.precomputed';
 import { exampleScenarios } from './scenarios.precomputed';
@@ -34,7 +33,7 @@ async function loadExample(
   const about = describeExample(example);
   const described: Scenario = { ...scenario, name: scenario.name ?? title, about };
   // The Overview has an exercise's question and its answer.
-  const showsOverview = citation && !pageStore.getState().present;
+  const showsOverview = citation && !app.guide.getState().isProjected;
   const options = { historyMode, ...(showsOverview && { panel: 'overview' as const }) };
   const commit = await loadScenario(app, described, 'start', options);
   return () => {

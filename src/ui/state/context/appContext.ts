@@ -19,6 +19,7 @@ import type { RunStores } from '../stores/createRunStores';
 import type { Router } from './routerTypes';
 import type { Route } from '../../lib/route';
 import type { RunBranch } from '../../../session/commands/branchRun';
+import type { GuideOf } from '../stores/guideTypes';
 
 /**
  * Functions that enter and leave app modes such as lessons and presentations. The entry point
@@ -35,11 +36,16 @@ export interface AppModeHandlers {
    * (`add`).
    */
   readonly openLessonEditor: (app: App, how: 'turn' | 'add' | 'homework') => void;
-  readonly togglePresentation: (stores: RunStores) => void;
+  readonly togglePresentation: (app: App) => void;
   readonly toggleQuiz: (app: App) => void;
   readonly compareAllFive: (app: App) => void;
   readonly openSpeakerNotes: (app: App) => void;
 }
+
+export type Guide = GuideOf<App>;
+
+/** Wraps the guide below it. */
+export type GuideLayer = (below: Guide) => Guide;
 
 export interface App {
   readonly session: Session;
@@ -51,6 +57,8 @@ export interface App {
   readonly router: Router<App>;
   /** What the page has open. The clusters of a comparison share it. */
   readonly mode: ModeStore<ActiveComparison>;
+  /** Answers for the run on the screen. The clusters of a comparison share it. */
+  readonly guide: Omit<StoreApi<Guide>, 'setState'>;
   readonly modes: AppModeHandlers;
   readonly frames: FrameLoop;
   readonly controls: RunControls;
@@ -111,6 +119,8 @@ export function useApp(): App {
   if (app === null) throw new Error('useApp was called outside the page');
   return app;
 }
+
+export const useGuide = <T>(select: (guide: Guide) => T): T => useStore(useApp().guide, select);
 
 /**
  * Re-renders the component when the session changes: throttled during playback, and immediately

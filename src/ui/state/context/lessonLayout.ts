@@ -3,9 +3,9 @@
  * and `exploring` shows all controls.
  */
 import { useStore } from 'zustand';
-import { pageStore } from '../stores/globalUiStore';
-import type { RunStores } from '../stores/createRunStores';
 import { useApp } from './appContext';
+import type { App } from './appContext';
+import { getLessonStore } from '../stores/lessonStore';
 
 export type LessonLayout = 'focused' | 'exploring';
 
@@ -13,17 +13,16 @@ export type LessonLayout = 'focused' | 'exploring';
  * Returns the lesson's page layout, or undefined outside a lesson and in presentation mode. The
  * layout is `exploring` if the user has opened the inspector.
  */
-export function getLessonLayout({ lesson, view }: RunStores): LessonLayout | undefined {
-  const { active, isExploring } = lesson.getState();
-  if (active === null || pageStore.getState().present) return undefined;
-  const { panel } = view.getState();
+function getLessonLayout(app: App): LessonLayout | undefined {
+  const { active, isExploring } = getLessonStore(app).getState();
+  if (active === null || app.guide.getState().isProjected) return undefined;
+  const { panel } = app.stores.view.getState();
   return isExploring || panel !== null ? 'exploring' : 'focused';
 }
 
 export function useLessonLayout(): LessonLayout | undefined {
-  const { stores } = useApp();
-  const select = (): LessonLayout | undefined => getLessonLayout(stores);
-  useStore(pageStore, select);
-  useStore(stores.view, select);
-  return useStore(stores.lesson, select);
+  const app = useApp();
+  const select = (): LessonLayout | undefined => getLessonLayout(app);
+  useStore(app.stores.view, select);
+  return useStore(app.guide, select);
 }

@@ -4,19 +4,17 @@ import { isSmallPage } from '../../lib/pageWidth';
 import { isPlainMode } from '../modes/modeTransitions';
 import type { DialogId } from '../stores/globalUiStore';
 import { pageStore } from '../stores/globalUiStore';
-import { isLessonPanelOpen } from '../stores/lessonStore';
 import type { App } from './appContext';
-import { useApp } from './appContext';
+import { useApp, useGuide } from './appContext';
 
 const SIDE_PANELS: ReadonlySet<DialogId | null> = new Set(['scenarios', 'setup', 'whatIf']);
 
 /** Other layouts have no place for the panel, and show a modal dialog. */
-export function isSidePanelOpen({ mode, stores }: App): boolean {
-  const { dialog, index, loadError, present } = pageStore.getState();
-  if (!SIDE_PANELS.has(dialog) || index !== null || loadError !== null || present) return false;
-  return (
-    isPlainMode(mode.getState()) && !isLessonPanelOpen(stores.lesson.getState()) && !isSmallPage()
-  );
+export function isSidePanelOpen({ mode, guide }: App): boolean {
+  const { dialog, index, loadError } = pageStore.getState();
+  const { isProjected, hasPanel } = guide.getState();
+  if (!SIDE_PANELS.has(dialog) || index !== null || loadError !== null || isProjected) return false;
+  return isPlainMode(mode.getState()) && !hasPanel && !isSmallPage();
 }
 
 function subscribe(onChange: () => void): () => void {
@@ -30,5 +28,6 @@ function subscribe(onChange: () => void): () => void {
 
 export function useIsSidePanelOpen(): boolean {
   const app = useApp();
+  useGuide(({ isProjected }) => isProjected);
   return useSyncExternalStore(subscribe, () => isSidePanelOpen(app));
 }

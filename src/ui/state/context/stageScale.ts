@@ -2,7 +2,6 @@
  * Computes the cluster view's scale, in CSS px per drawing unit. The scale is normally 1, and
  * larger in presentation mode or with an enlarged browser font.
  */
-import { pageStore } from '../stores/globalUiStore';
 import { getTextScale, isSmallPage } from '../../lib/pageWidth';
 
 /** In presentation mode, message labels grow from 14 to 22 px. */
@@ -43,7 +42,9 @@ function getPresentationScale(widthPx: number): number {
  * Returns the cluster view's scale, in CSS px per drawing unit. A larger browser font increases the
  * scale, but a smaller font never reduces it.
  */
-export function getStageScale(widthPx: number): number {
-  const isProjected = pageStore.getState().present && !isSmallPage();
-  return Math.max(isProjected ? getPresentationScale(widthPx) : 1, getTextScale());
+export function getStageScale(widthPx: number, isProjected = false): number {
+  return Math.max(
+    isProjected && !isSmallPage() ? getPresentationScale(widthPx) : 1,
+    getTextScale(),
+  );
 }

@@ -5,7 +5,6 @@ import { shortenNumberedNodes } from '../../../scenario/numberedNodes';
 import { addVersionsToScenario } from '../../../scenario/versions/simulatorVersions';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';
-import { restoreScenarioEndTime } from '../stores/lessonStore';
 import { formatRoute, parseRunRoute } from '../../lib/route';
 import type { RunOpenSaveApi } from '../context/runOpenSaveApiTypes';
 import { DEFAULT_SCENARIO } from './defaultScenario';
@@ -86,13 +85,16 @@ export function createRunOpenSaveApi(
 }
 
 /** Returns the run in share link format, including its view settings. */
-function getLinkContent({ session, stores, mode }: App, withPosition = true): ShareLinkContent {
+function getLinkContent(
+  { session, stores, mode, guide }: App,
+  withPosition = true,
+): ShareLinkContent {
   const { at, scenario, made } = session.toLink();
   const view = getNonDefaultViewSettings(stores, session.scenario.view);
   const beside = getModeComparison(mode.getState())?.runs(withPosition);
   return {
     scenario: {
-      ...restoreScenarioEndTime(stores.lesson, scenario),
+      ...guide.getState().restoreLimit(scenario),
       ...(view !== null && { view }),
     },
     made,

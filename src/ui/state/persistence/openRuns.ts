@@ -11,7 +11,6 @@ import { listScenarioWarnings } from '../../../scenario/validation/scenarioWarni
 import { showNotice } from '../stores/noticeStore';
 import type { LoadError } from '../stores/globalUiStore';
 import { pageStore } from '../stores/globalUiStore';
-import { restoreScenarioEndTime } from '../stores/lessonStore';
 import { getRoundEndUs, getRoundNumber, getStartEvent } from '../../../narration/rounds/rounds';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, OpenScenarioOptions } from '../context/runOpenSaveApiTypes';
@@ -20,7 +19,6 @@ import type * as LinkCodec from './runLinkAndFileCodec';
 import { DEFAULT_SCENARIO } from './defaultScenario';
 import type { App } from '../context/appContext';
 import type { OpenCause } from '../modes/modeTransitions';
-import type { RunStores } from '../stores/createRunStores';
 import { linkedAssignmentStore, listPrograms, programLabs } from '../programs/assignmentLink';
 import type { AppId, Commit } from '../context/routerTypes';
 import { getComparison, getShownApp } from '../context/currentMode';
@@ -52,8 +50,8 @@ const DEFAULT_RUN_PREVIEW_US = 200_000;
 export type RunCommit = Commit<App | null>;
 
 /** An exercise opens paused, so that it does not give its answer away. */
-const shouldPlay = ({ timing }: Scenario): boolean =>
-  timing !== 'textbook' && !prefersReducedMotion() && !pageStore.getState().present;
+const shouldPlay = ({ guide }: App, { timing }: Scenario): boolean =>
+  timing !== 'textbook' && !prefersReducedMotion() && !guide.getState().isProjected;
 
 /** Learn keeps its scenes, a branch its revisions, and Code its programs and revisions. Every other run belongs to Simulate. */
 function chooseApp(
@@ -110,15 +108,15 @@ export async function loadScenario(
 ): Promise<RunCommit> {
   // A revision of a lesson's scene leaves the lesson, and must not end where the scene ends.
   const hasSameEnd = cause === 'revise' && given.untilMs === origin.session.scenario.untilMs;
-  const scenario = hasSameEnd ? restoreScenarioEndTime(origin.stores.lesson, given) : given;
+  const scenario = hasSameEnd ? origin.guide.getState().restoreLimit(given) : given;
   const algorithm = await loadScenarioCode(scenario);
   return () => {
     if (algorithm === null) return null;
     const app = showRun(origin, { scenario, algorithm }, cause);
     if (panel !== undefined) app.stores.view.setState({ panel });
     if (from === 'firstLeader') seekToEndOfFirstElection(app.session);
-    startRun(app, shouldPlay(scenario), historyMode);
-    if (from === 'start' && cause === 'open') showQuestion(app.stores, scenario);
+    startRun(app, shouldPlay(app, scenario), historyMode);
+    if (from === 'start' && cause === 'open') showQuestion(app, scenario);
     return app;
   };
 }
@@ -167,7 +165,7 @@ export async function loadRunLink(
     const hasRoomForCode =
       beside === undefined &&
       !isSmallPage() &&
-      !router.apps.simulate.stores.lesson.getState().writing;
+      !router.apps.simulate.guide.getState().collectsScenes;
     const { showsCode = router.shown.getState() === 'code' || hasRoomForCode } = entry;
     const position = at?.event ?? scenario.view?.at;
     const app = showRun(origin, loaded, 'open', position, showsCode);
@@ -180,22 +178,22 @@ export async function loadRunLink(
     if (isOwnRun && isExercise) resumeExercise(app);
     advanceToTimeOf(app.session, at);
     // A link to a specific event opens paused.
-    startRun(app, position === undefined && shouldPlay(scenario), historyMode);
+    startRun(app, position === undefined && shouldPlay(app, scenario), historyMode);
     linkCodec?.showRunOpenedNotices(app.session, loaded, result.notes, isOwnRun);
     if (answer?.by !== undefined)
       showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
-    if (historyMode !== 'again' && isExercise && !isOwnRun) showQuestion(app.stores, scenario);
+    if (historyMode !== 'again' && isExercise && !isOwnRun) showQuestion(app, scenario);
     compare?.(app, at?.us !== undefined, 'revise');
     return app;
   };
 }
 
 /** Finishes the round that the user left, and restores a phone's panel with the question. */
-function resumeExercise({ session, stores }: App): void {
+function resumeExercise({ session, stores, guide }: App): void {
   const { event, us } = session.playhead;
   if (event > getStartEvent(session) && session.flights().length > 0)
     session.advanceTo(getRoundEndUs(getRoundNumber(us)), 0);
-  if (isSmallPage() && !pageStore.getState().present) stores.view.setState({ panel: 'overview' });
+  if (isSmallPage() && !guide.getState().isProjected) stores.view.setState({ panel: 'overview' });
 }
 
 /** Loads the code that the scenario needs. On failure, shows a notification and returns null. */
@@ -234,9 +232,9 @@ function toFailedResult(error: unknown): Result<never> {
 }
 
 /** An exercise makes no sense without its question, which is in the Overview. */
-function showQuestion({ view }: RunStores, { about, timing }: Scenario): void {
-  if (about && timing === 'textbook' && !pageStore.getState().present)
-    view.setState(({ panel }) => ({ panel: panel ?? 'overview' }));
+function showQuestion({ stores, guide }: App, { about, timing }: Scenario): void {
+  if (about && timing === 'textbook' && !guide.getState().isProjected)
+    stores.view.setState(({ panel }) => ({ panel: panel ?? 'overview' }));
 }
 
 /**

@@ -1,12 +1,11 @@
 /** Tells the user that a forward search has found nothing. */
-import type { LessonStore } from '../stores/lessonStore';
-import { isAwaitingAnswer } from '../stores/lessonStore';
 import { showNotice } from '../stores/noticeStore';
+import type { GuideReader } from '../stores/guideTypes';
 
 /** A lesson cuts the run short at its question, and while a scene opens, the previous run is still there. */
-export function notifyNothingAhead(lesson: LessonStore, notFoundKey: string): void {
-  const { active } = lesson.getState();
-  if (active?.phase === 'opens') return;
-  const key = active && isAwaitingAnswer(active) ? 'time.atQuestion' : notFoundKey;
+export function notifyNothingAhead(guide: GuideReader, notFoundKey: string): void {
+  const { isOpening, isAsking } = guide.getState();
+  if (isOpening) return;
+  const key = isAsking ? 'time.atQuestion' : notFoundKey;
   showNotice({ key, values: {}, tone: 'info', way: null });
 }

@@ -49,7 +49,7 @@ export type PlaybackControls = Omit<
 
 type PlaybackDependencies = Pick<
   RunControlsDependencies,
-  'session' | 'stores' | 'frames' | 'player' | 'address'
+  'session' | 'stores' | 'guide' | 'frames' | 'player' | 'address'
 >;
 
 /** Pauses, runs `move` and notifies the page. */
@@ -61,6 +61,7 @@ export function createPlaybackControls({
   player,
   address,
   stores,
+  guide,
 }: PlaybackDependencies): PlaybackControls {
   const changed: RunControls['changed'] = (what) => {
     const { tick, opened, playing } = stores.player.getState();
@@ -102,7 +103,7 @@ export function createPlaybackControls({
     const current = pace === 'auto' ? getNearestSpeed(auto.msPerSecond, presets) : pace;
     stores.player.setState({ pace: getSpeed(current, presets) });
   };
-  const search = createSearchControls({ stores, session, player }, pauseAndMove);
+  const search = createSearchControls({ stores, session, guide, player }, pauseAndMove);
   const preferStory = (by: 1 | -1, move: () => void) => (): void =>
     (stores.time.getState().moveByStep ?? move)(by);
   return {
@@ -164,7 +165,7 @@ type SearchControls = Pick<
 
 /** The controls that search for their destination. Forward searches may simulate more events. */
 function createSearchControls(
-  { stores, session, player }: Pick<PlaybackDependencies, 'stores' | 'session' | 'player'>,
+  { stores, session, guide, player }: Omit<PlaybackDependencies, 'frames' | 'address'>,
   pauseAndMove: PauseAndMove,
 ): SearchControls {
   /**
@@ -192,7 +193,7 @@ function createSearchControls(
         return moveTo(findTarget(playhead.event) ?? at);
       }
       if (session.frontier.us > frontier.us) session.forgetFrom(frontier);
-      notifyNothingAhead(stores.lesson, notFoundKey);
+      notifyNothingAhead(guide, notFoundKey);
     });
   // An exercise's buttons are labeled with rounds, even for a program.
   const isEveryEvent = (): boolean =>

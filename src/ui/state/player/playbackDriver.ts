@@ -23,6 +23,7 @@ import { hasRounds } from '../../../narration/rounds/rounds';
 import type { Movement } from './stepAnimation';
 import { createStepAnimation } from './stepAnimation';
 import { StepPacer } from './stepPacer';
+import type { GuideReader } from '../stores/guideTypes';
 
 /** The number of events that take about 6 ms to simulate with all properties checked. */
 export const MAX_EVENTS_PER_FRAME = 2000;
@@ -60,6 +61,7 @@ export interface PlaybackDriver {
 export interface PlaybackDriverDependencies {
   readonly session: Session;
   readonly stores: RunStores;
+  readonly guide: GuideReader;
   readonly frames: FrameLoop;
   /** Called when playback reaches the end of the run or a seek completes. */
   readonly onSettled: () => void;
@@ -80,6 +82,7 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
   const pacer = new StepPacer({
     session,
     stores,
+    guide: ports.guide,
     // Stops at the end of the loop or at the first breakpoint hit.
     advanceTo: (us, eventsMax) =>
       (stores.time.getState().gate ?? session).advanceTo(loop.clamp(us), eventsMax),

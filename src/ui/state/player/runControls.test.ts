@@ -11,7 +11,6 @@ import { createSession } from '../../../session/createSession';
 import { noticeStore } from '../stores/noticeStore';
 import { createFrameLoop } from '../../lib/frameLoop';
 import { getQuickAction } from './quickNodeActions';
-import type { ActiveLesson } from '../stores/lessonStore';
 import { createRunStores } from '../stores/createRunStores';
 import { createBreakpointChecker } from './stopAtBreakpoints';
 import { clearPlaybackLoop, setLoopMarker } from '../stores/timeNavigationStore';
@@ -19,10 +18,13 @@ import type { UrlSync } from './urlSync';
 import { createRunControls } from './runControls';
 import type { ScenarioEdit } from './editScenario';
 import { createPlaybackDriver } from './playbackDriver';
+import type { GuideReader } from '../stores/guideTypes';
+import { createStore } from 'zustand/vanilla';
 
 const START: Scenario = { v: 2, algorithm: 'raft', nodes: 5, seed: '7' };
 
 let stores = createRunStores();
+const guide = createStore(() => ({ audience: 'user' }) as ReturnType<GuideReader['getState']>);
 
 /** Creates the controls without a browser. Call `paint` to run a frame. */
 async function setUp(overrides: Partial<Scenario> = {}) {
@@ -54,6 +56,7 @@ async function setUp(overrides: Partial<Scenario> = {}) {
   const player = createPlaybackDriver({
     session,
     stores,
+    guide,
     frames,
     onSettled: () => controls.changed('moved'),
   });
@@ -61,6 +64,7 @@ async function setUp(overrides: Partial<Scenario> = {}) {
   const controls = createRunControls({
     session,
     stores,
+    guide,
     frames,
     player,
     address,
@@ -78,6 +82,7 @@ async function setUp(overrides: Partial<Scenario> = {}) {
 
 beforeEach(() => {
   stores = createRunStores();
+  guide.setState(guide.getInitialState(), true);
   noticeStore.setState(noticeStore.getInitialState());
 });
 
@@ -263,12 +268,21 @@ describe('actions', () => {
     expect(session.dropped).toEqual([]);
   });
 
+  it('plays on after a fault if the guide says so, but not after a hold', async () => {
+    const { controls } = await setUp();
+    guide.setState({ afterFault: 'play' });
+    controls.act({ do: 'hold' });
+    expect(stores.player.getState().playing).toBe(false);
+    controls.undo();
+    controls.act({ do: 'crash', node: 'n1' });
+    expect(stores.player.getState().playing).toBe(true);
+  });
+
   it('keeps the time when actions are amended, as one undo step, even in a lesson scene', async () => {
     const { session, controls, paint } = await setUp();
     session.open({ ...START, untilMs: 5000 }, session.algorithm);
     controls.changed('opened');
-    const activeLesson = { loaded: { lesson: { scenes: [] } }, at: 0, phase: 'stands', run: null };
-    stores.lesson.setState({ active: activeLesson as unknown as ActiveLesson });
+    guide.setState({ ownsRun: true });
     expect(controls.canUndo()).toBe(false);
     session.seekUs(1_000_000);
     controls.act({ do: 'crash', node: 'leader' });

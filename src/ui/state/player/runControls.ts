@@ -11,12 +11,10 @@ import type {
 } from '../../../engine/protocol';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import type { UserActionResult, Session } from '../../../session/types';
-import { pageStore } from '../stores/globalUiStore';
 import { showNotice } from '../stores/noticeStore';
 import type { PlaybackSpeed } from '../stores/playerStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 import type { QuickAction } from './quickNodeActions';
-import { shouldPlayAfterCommand } from '../stores/lessonStore';
 import type { RunStores } from '../stores/createRunStores';
 import type { UrlSync } from './urlSync';
 import { stepThroughImmediateEffects } from './stepThroughImmediateEffects';
@@ -25,6 +23,8 @@ import type { PlaybackDriver } from './playbackDriver';
 import { createPlaybackControls } from './playbackControls';
 import type { Movement } from './stepAnimation';
 import { createUndoManager } from './undoManager';
+import { COMMANDS } from '../../../engine/commands/commandTable';
+import type { GuideReader } from '../stores/guideTypes';
 
 export interface RunControls {
   play(): void;
@@ -97,6 +97,7 @@ export interface RunControls {
 export interface RunControlsDependencies {
   readonly session: Session;
   readonly stores: RunStores;
+  readonly guide: GuideReader;
   readonly frames: FrameLoop;
   readonly player: PlaybackDriver;
   readonly address: UrlSync;
@@ -112,11 +113,12 @@ export interface RunControlsDependencies {
 
 export function createRunControls(ports: RunControlsDependencies): RunControls {
   const time = createPlaybackControls(ports);
-  const { session, stores, drawSeed } = ports;
+  const { session, stores, guide, drawSeed } = ports;
   const notifyEdited = (): void => time.changed('edited');
   const undoManager = createUndoManager({
     session,
     stores,
+    guide,
     player: ports.player,
     onChange: notifyEdited,
     onRunRestored: () => ports.onRunRestored?.(),
@@ -147,14 +149,14 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     if (branch !== undefined) return branch.act(command, then);
     const acted = session.act(command);
     undoManager.recordRunChange();
-    // The class predicts what the command will cause.
-    if (pageStore.getState().present) stores.player.setState({ playing: false });
+    const { afterFault } = guide.getState();
+    if (afterFault === 'pause') stores.player.setState({ playing: false });
     if (then !== undefined) then();
     else if (!stores.player.getState().playing) stepThroughImmediateEffects(session, acted.index);
     ports.player.cancelSeek();
     notifyOfSideEffects(acted);
     time.changed('edited');
-    if (then === undefined && shouldPlayAfterCommand(stores.lesson.getState(), command))
+    if (then === undefined && afterFault === 'play' && !COMMANDS[command.do].awaitsChoice)
       time.play();
     return acted;
   };

@@ -16,12 +16,13 @@ import { completeStep } from './completeStep';
 import { PlaybackCaptionTimer } from './playbackCaptionTimer';
 import { roundSpeedForDisplay } from './playbackSpeed';
 import type { rehearseScenario } from './rehearseScenario';
-import type { Audience } from './stepSelection';
 import { findAudience, shouldTell, timeStep } from './stepSelection';
+import type { Audience, GuideReader } from '../stores/guideTypes';
 
 export interface StepPacerDependencies {
   readonly session: Session;
   readonly stores: RunStores;
+  readonly guide: GuideReader;
   readonly advanceTo: Session['advanceTo'];
   /** True while playback loops, which has its own stopping point. */
   readonly isLooping: () => boolean;
@@ -58,10 +59,10 @@ export class StepPacer {
 
   /** Call before a frame advances. If a schedule applies, returns the time to advance to, or one before the playhead to stay. */
   beginFrame(elapsedMs: number): Micros | null {
-    const { session, stores, isShared, isLooping } = this.ports;
+    const { session, stores, guide, isShared, isLooping } = this.ports;
     const { revision, playhead } = session;
     const { left } = this;
-    const audience = isShared || isLooping() ? null : findAudience(session, stores);
+    const audience = isShared || isLooping() ? null : findAudience(session, stores, guide);
     const isContinued =
       left?.revision === revision && left.event === playhead.event && left.us === playhead.us;
     if (!isContinued || audience !== this.audience) this.reset();
@@ -82,11 +83,9 @@ export class StepPacer {
 
   /** Like `Session.advanceTo`, but stops at the next selected step or highlight. */
   readonly advanceTo: Session['advanceTo'] = (us, eventsMax) => {
-    const { session, stores, advanceTo, isLooping, onHighlight } = this.ports;
+    const { session, guide, advanceTo, isLooping, onHighlight } = this.ports;
     const pauses =
-      session.scenario.point !== undefined &&
-      !isLooping() &&
-      stores.lesson.getState().active === null;
+      session.scenario.point !== undefined && !isLooping() && !guide.getState().ownsRun;
     if (!pauses && this.audience === null) return advanceTo(us, eventsMax);
     // A key event is complete only once its whole instant has been simulated.
     session.computeTo(us, eventsMax);
@@ -108,11 +107,11 @@ export class StepPacer {
   };
 
   private findGoal(from: number, to: number): ImportantStep | null {
-    const { session, stores } = this.ports;
+    const { session, guide } = this.ports;
     const { audience, lastTold } = this;
     if (audience === null || from === to) return null;
     const news = [...iterateNews(session, from, 1, to)].find((one) =>
-      shouldTell(session, one, audience, lastTold, stores),
+      shouldTell(session, one, audience, lastTold, guide),
     );
     if (news === undefined) return null;
     completeStep(session, news.event);
@@ -144,8 +143,8 @@ export class StepPacer {
   }
 
   private tell(step: ImportantStep): void {
-    const { session, stores } = this.ports;
-    const { waitMs, unreadMs, heldMs } = timeStep(session, step, this.audience!, stores);
+    const { session, guide } = this.ports;
+    const { waitMs, unreadMs, heldMs } = timeStep(session, step, this.audience!, guide);
     [this.goal, this.lastTold] = [null, step.caption.keyEvent ?? this.lastTold];
     this.captions.hold(step.caption, unreadMs, heldMs);
     this.wait(waitMs);

@@ -13,8 +13,7 @@ import type { ImportantStep } from '../../../narration/steps/importantSteps';
 import type { News } from '../../../narration/steps/news';
 import type { RunView } from '../../../session/types';
 import type { RunStores } from '../stores/createRunStores';
-import { pageStore } from '../stores/globalUiStore';
-import { isSilencedByLesson } from '../stores/lessonStore';
+import type { Audience, GuideReader } from '../stores/guideTypes';
 
 /** Even a short caption needs the time to find its nodes in the picture. */
 const MIN_STEP_MS = 2500;
@@ -31,15 +30,15 @@ export interface StepTiming {
   readonly heldMs: number;
 }
 
-/** Who is watching: a user exploring a run, a student in a lesson, or a class. */
-export type Audience = 'user' | 'student' | 'class';
-
 /** Returns null if playback does not wait: at a chosen speed, in rounds, or without captions. */
-export function findAudience(run: RunView, { player, lesson }: RunStores): Audience | null {
+export function findAudience(
+  run: RunView,
+  { player }: RunStores,
+  guide: GuideReader,
+): Audience | null {
   const { pace } = player.getState();
-  if (hasRounds(run) || isSilencedByLesson(lesson.getState())) return null;
-  const isLesson = lesson.getState().active !== null;
-  const audience = pageStore.getState().present ? 'class' : isLesson ? 'student' : 'user';
+  const { audience, isSilent } = guide.getState();
+  if (hasRounds(run) || isSilent) return null;
   const isAuthorsPace = audience !== 'user' && pace === run.scenario.view?.pace;
   return pace === 'auto' || isAuthorsPace ? audience : null;
 }
@@ -50,10 +49,10 @@ export function shouldTell(
   { importance, keyEvent }: News,
   audience: Audience,
   previous: KeyEvent | null,
-  { lesson }: RunStores,
+  guide: GuideReader,
 ): boolean {
   // A lesson, or a highlight with steps, explains the algorithm in its own words.
-  const isExplained = lesson.getState().active !== null || scenario.point?.steps !== undefined;
+  const isExplained = guide.getState().ownsRun || scenario.point?.steps !== undefined;
   if (importance === 'main' && !isExplained) return true;
   if (audience === 'user') return importance === 'fault' || importance === 'outcome';
   return keyEvent !== null && shouldWaitForCaption(keyEvent, previous);
@@ -63,10 +62,10 @@ function getSpokenMs(
   run: RunView,
   caption: Caption,
   audience: Audience,
-  stores: RunStores,
+  guide: GuideReader,
 ): number {
   // A student who has answered is waiting for the result, and gets an explanation afterward.
-  const isSilent = audience === 'student' && stores.lesson.getState().active?.response;
+  const isSilent = audience === 'student' && guide.getState().answered;
   return getReadingTimeMs(draftCaptionText(run, caption), isSilent ? 'silent' : 'aloud');
 }
 
@@ -74,11 +73,11 @@ export function timeStep(
   run: RunView,
   { caption, importance }: ImportantStep,
   audience: Audience,
-  stores: RunStores,
+  guide: GuideReader,
 ): StepTiming {
   if (audience !== 'user')
     return {
-      waitMs: getSpokenMs(run, caption, audience, stores),
+      waitMs: getSpokenMs(run, caption, audience, guide),
       unreadMs: 0,
       heldMs: MIN_STEP_MS,
     };

@@ -7,10 +7,12 @@ import type { RunStores } from '../stores/createRunStores';
 import type { PlaybackDriver } from './playbackDriver';
 import type { NodePositionChange, NodePositions, UndoStep } from './nodeMoveUndoHistory';
 import { NodeMoveUndoHistory } from './nodeMoveUndoHistory';
+import type { GuideReader } from '../stores/guideTypes';
 
 export interface UndoDependencies {
   readonly session: Session;
   readonly stores: RunStores;
+  readonly guide: GuideReader;
   readonly player: PlaybackDriver;
   /** Called after an undo, a redo or a node move, so that the page can update. */
   readonly onChange: () => void;
@@ -30,6 +32,7 @@ export interface UndoManager {
 export function createUndoManager({
   session,
   stores,
+  guide,
   player,
   onChange,
   onRunRestored,
@@ -64,7 +67,7 @@ export function createUndoManager({
   };
   /** Undo stops at the start of a lesson scene or a branch. */
   const isAtSceneStart = (): boolean =>
-    (stores.lesson.getState().active ?? stores.branch.getState()) !== null && history.hasJustOpened;
+    (guide.getState().ownsRun || stores.branch.getState() !== null) && history.hasJustOpened;
   const canUndo = (): boolean =>
     isAtSceneStart() ? history.hasJustMoved : session.canUndo || history.canUndo;
   return {

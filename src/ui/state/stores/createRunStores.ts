@@ -9,7 +9,6 @@ import { createSelectionStore } from './selectionStore';
 import { createBreakpointStore } from './breakpointStore';
 import { createPointerToolStore } from './pointerToolStore';
 import { createViewStore } from './runViewSettingsStore';
-import { createLessonStore } from './lessonStore';
 import { INITIAL_LEADER_BAR_SPAN_US } from '../../../drawing/leader-bar/leaderBarLayout';
 import { createTimeNavigationStore } from './timeNavigationStore';
 import { createStepsStore } from './stepsStore';
@@ -32,7 +31,6 @@ export function createRunStores() {
      */
     span: createStore(() => ({ opened: -1, us: INITIAL_LEADER_BAR_SPAN_US })),
     steps: createStepsStore(),
-    lesson: createLessonStore(),
     branch: createBranchStore(),
   };
 }

@@ -1,6 +1,6 @@
 /**
- * Page-wide state that is independent of any run: theme, open dialog, shortcut settings,
- * presentation mode and load errors.
+ * Page-wide state that is independent of any run: theme, open dialog, shortcut settings and
+ * load errors.
  */
 import { createStore } from 'zustand/vanilla';
 import type { IndexView } from '../../lib/route';
@@ -57,8 +57,6 @@ export interface PageState {
   /** The cluster view labels messages in plain words ("Vote for me?") instead of their real names. */
   readonly plainLabels: boolean;
   readonly loadError: LoadError | null;
-  /** Presentation mode shows only the cluster view, legend, caption and leader bar, enlarged. */
-  readonly present: boolean;
   /** True in the read-only embedded view, which has no panels. */
   readonly isEmbedded: boolean;
 }
@@ -70,6 +68,5 @@ export const pageStore = createStore<PageState>(() => ({
   singleKeys: true,
   plainLabels: false,
   loadError: null,
-  present: false,
   isEmbedded: false,
 }));

@@ -1,17 +1,14 @@
 /**
  * The active lesson and the progress of its current scene. The lesson controller writes this store.
- * Components read it to make space for a lesson or to avoid revealing an answer.
+ * Shared code asks the guide instead.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
-import { COMMANDS } from '../../../engine/commands/commandTable';
 import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lessons';
-import type { CommandAction } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import type { NodeLayoutChooser } from '../../../drawing/layout/nodeLayout';
 import type { Playhead } from '../../../session/types';
 import type { FirstAnswerCorrectness, SceneResponses } from './lessonProgress';
-import { pageStore } from './globalUiStore';
+import type { StoredGuideLayer } from './guideTypes';
 
 /**
  * `opens`: the scene is loading. `stands`: it is waiting for the user. `plays`: it is playing to
@@ -66,12 +63,12 @@ export interface ActiveLesson {
   readonly page?: number;
   /** True if the scene's text takes the place of the captions. */
   readonly isNarrated?: boolean;
-  /** Positions the nodes in the cluster view during the lesson. */
-  readonly chooseLayout?: NodeLayoutChooser;
   /** Supplied by the player, so that the page does not load the rules of lessons. */
   readonly describeLayout?: (active: ActiveLesson, isPresented: boolean) => SceneLayout;
   /** True while a student corrects the ID of their homework. */
   readonly isChangingId?: boolean;
+  /** Comes with the lesson player, which loads lazily. */
+  readonly createGuide: (active: ActiveLesson) => StoredGuideLayer;
   /**
    * The result of simulating the lesson scene in advance without user actions, or null if that has
    * not finished.
@@ -124,14 +121,24 @@ export interface LessonState {
 
 export type LessonStore = StoreApi<LessonState>;
 
-export function createLessonStore(): LessonStore {
-  return createStore<LessonState>(() => ({
-    isLoading: false,
-    active: null,
-    isExploring: false,
-    resume: null,
-    writing: false,
-  }));
+const storesByMode = new WeakMap<object, LessonStore>();
+
+/**
+ * Each `App` has a lesson store, which the clusters of a comparison share, as they share the mode.
+ * It is not part of the `App`, so that the import rules decide who can reach it.
+ */
+export function getLessonStore({ mode }: { readonly mode: object }): LessonStore {
+  const store =
+    storesByMode.get(mode) ??
+    createStore<LessonState>(() => ({
+      isLoading: false,
+      active: null,
+      isExploring: false,
+      resume: null,
+      writing: false,
+    }));
+  storesByMode.set(mode, store);
+  return store;
 }
 
 /** True while a lesson or the lesson editor occupies the panel to the right of the cluster view. */
@@ -158,53 +165,7 @@ export async function reservePanelWhileLoading<T>(
   }
 }
 
-/**
- * True if captions must not warn that the cluster is stuck. In a lesson, the run is expected to
- * end, and the warning could give away an answer, or the solution of a task that is still untried.
- */
-export function shouldHideStuckRunWarning({ active }: LessonState): boolean {
-  if (active === null) return false;
-  const { phase, loaded, at } = active;
-  return phase === 'opens' || phase === 'stands' || loaded.lesson.scenes[at]?.task === undefined;
-}
-
-/**
- * During a task, playback resumes after each command, so the user sees the result without pressing
- * Play.
- */
-export function shouldPlayAfterCommand({ active }: LessonState, command: CommandAction): boolean {
-  if (active === null || pageStore.getState().present || COMMANDS[command.do].awaitsChoice)
-    return false;
-  const { phase, loaded, at } = active;
-  return phase !== 'seen' && loaded.lesson.scenes[at]?.task !== undefined;
-}
-
-/**
- * True if the playhead has reached the end of the current lesson scene, even if later events have
- * the same timestamp.
- */
-export function isAtLessonSceneEnd({ active }: LessonState, { event, us }: Playhead): boolean {
-  const end = active?.end ?? null;
-  return end !== null && event >= end.event && us >= end.us;
-}
-
 /** True while a lesson question is waiting for an answer, which blocks playback. */
 export function isAwaitingAnswer({ phase, loaded, at }: ActiveLesson): boolean {
   return phase === 'stands' && loaded.lesson.scenes[at]?.ask !== undefined;
 }
-
-/**
- * A lesson scene ends its scenario early. Returns the scenario with its original end time restored.
- */
-export function restoreScenarioEndTime(store: LessonStore, scenario: Scenario): Scenario {
-  const { run = null } = store.getState().active ?? {};
-  // Between scenes, the run of a question at time 0 is still open. No link may end at time 0.
-  if (run === null && scenario.untilMs !== 0) return scenario;
-  const { untilMs: _scene, ...rest } = scenario;
-  const untilMs = run?.scene.scenario.untilMs;
-  return { ...rest, ...(untilMs !== undefined && { untilMs }) };
-}
-
-/** A caption would give away the answer to the lesson's question, or compete with a narrated scene's text. */
-export const isSilencedByLesson = ({ active }: ReturnType<LessonStore['getState']>): boolean =>
-  active !== null && (active.isNarrated || isAwaitingAnswer(active));

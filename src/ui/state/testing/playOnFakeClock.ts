@@ -7,6 +7,7 @@ import { createRunStores } from '../stores/createRunStores';
 import { getHeldCaption } from '../stores/playerStore';
 import { createPlaybackControls } from '../player/playbackControls';
 import { createPlaybackDriver } from '../player/playbackDriver';
+import { runGuide } from '../guides/runGuide';
 
 const FRAME_MS = 50;
 const READABLE_MS = 2200;
@@ -14,6 +15,7 @@ const noop = (): void => undefined;
 
 export function playOnFakeClock(session: Session) {
   const stores = createRunStores();
+  const guide = { getState: () => runGuide };
   let paint: (wallMs: number) => void = noop;
   let wallMs = 0;
   const frames = createFrameLoop({
@@ -25,9 +27,9 @@ export function playOnFakeClock(session: Session) {
     hidden: () => false,
     onVisibility: noop,
   });
-  const player = createPlaybackDriver({ session, stores, frames, onSettled: noop });
+  const player = createPlaybackDriver({ session, stores, guide, frames, onSettled: noop });
   const address = { edited: noop, settled: noop, moving: noop, opened: noop };
-  const controls = createPlaybackControls({ session, stores, frames, player, address });
+  const controls = createPlaybackControls({ session, stores, guide, frames, player, address });
   stores.player.setState({ playing: true });
   frames.invalidate();
   const getCaption = () => {

@@ -18,7 +18,7 @@ import { useTimeFormatter } from '../../../../i18n/initTranslations';
 export function useCommandTimeField(label: string, us: Micros, onSubmit: (us: Micros) => void) {
   const { t, i18n } = useTranslation();
   const times = useTimeFormatter();
-  const { session, stores } = useApp();
+  const { session, guide } = useApp();
   const ref = useRef<HTMLInputElement>(null);
   const [typed, setTyped] = useState<string | null>(null);
   const [error, setError] = useState<string | null>(null);
@@ -31,8 +31,7 @@ export function useCommandTimeField(label: string, us: Micros, onSubmit: (us: Mi
   };
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const { active } = stores.lesson.getState();
-    const parsed = parseCommandTime(text, session.scenario, active?.run?.from?.us ?? 0);
+    const parsed = parseCommandTime(text, session.scenario, guide.getState().start?.us ?? 0);
     if (!parsed.ok) {
       const time = times.instant(parsed.us);
       return setError(getAmbiguousNumberError(t, text) ?? t(parsed.key, { time }));

@@ -6,7 +6,6 @@ import { CircleDashed, Crown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { formatNumber } from '../../../../i18n/formatNumber';
 import { ROUND_US } from '../../../../narration/rounds/rounds';
 import {
@@ -34,7 +33,7 @@ import { describeOverwrittenEntries } from '../../../../session/logs/overwritten
 import { Button } from '../../../components/Button';
 import { Select } from '../../../components/forms/Select';
 import { seekToAnswer, switchConvention } from '../../../state/actions/exerciseActions';
-import { useApp, useSessionTick } from '../../../state/context/appContext';
+import { useApp, useSessionTick, useGuide } from '../../../state/context/appContext';
 import { useComparison } from '../../../state/context/currentMode';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { ActionButton } from '../../actions/ActionButton';
@@ -50,7 +49,7 @@ export function OverviewAnswer({ children }: { readonly children?: ReactNode }):
   const app = useApp();
   const { session, controls } = app;
   useSessionTick();
-  const isInLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
+  const isInLesson = useGuide(({ ownsRun }) => ownsRun);
   // Switching reopens the run, which would leave a lesson's scene or end a comparison.
   const isFixed = useComparison() !== null || isInLesson;
   const progress = getExerciseProgress(session);

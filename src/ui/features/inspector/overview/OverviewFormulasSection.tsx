@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { formatNumber } from '../../../../i18n/formatNumber';
 import { hasRounds } from '../../../../narration/rounds/rounds';
 import { listStarters } from '../../../../scenario/exercise/exerciseScenario';
@@ -13,7 +12,7 @@ import {
   listFormulas,
 } from '../../../../session/exercises/exerciseAnswer';
 import { Button } from '../../../components/Button';
-import { useApp, useSessionTick } from '../../../state/context/appContext';
+import { useApp, useSessionTick, useGuide } from '../../../state/context/appContext';
 import { openExperiments } from '../../../state/stores/experimentChoiceStore';
 import './overviewAnswer.css';
 
@@ -23,8 +22,8 @@ import './overviewAnswer.css';
  */
 export function OverviewFormulas(): ReactNode {
   const { t, i18n } = useTranslation();
-  const { session, stores } = useApp();
-  const isInLesson = useStore(stores.lesson, ({ active }) => active !== null);
+  const { session } = useApp();
+  const isInLesson = useGuide(({ ownsRun }) => ownsRun);
   useSessionTick();
   const isExercise = hasRounds(session);
   const starters = listStarters(session.scenario).length;

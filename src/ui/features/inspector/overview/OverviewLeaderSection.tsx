@@ -2,7 +2,6 @@
 import { TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import type { NodeId } from '../../../../engine/protocol';
 import { getAlgorithmI18nNamespace } from '../../../../i18n/initTranslations';
 import { capitalizeNodeName, formatNodeNames } from '../../../../lib/nodeNames';
@@ -12,14 +11,13 @@ import { describeStatus } from '../../../../narration/captions/currentCaption';
 import { getCaptionTermLabelKey } from '../../../../narration/rounds/electionRoundLabels';
 import { listStatusParts } from '../../../lib/labels/formatStatus';
 import { usePhraseFormatter } from '../../../lib/translateCaptions';
-import { useApp, useSessionTick } from '../../../state/context/appContext';
-import { isSilencedByLesson } from '../../../state/stores/lessonStore';
+import { useApp, useSessionTick, useGuide } from '../../../state/context/appContext';
 
 /** Says why the node leads, or why none does. */
 function StatusReason(): ReactNode {
-  const { session, stores } = useApp();
+  const { session } = useApp();
   const say = usePhraseFormatter(session.algorithm);
-  if (useStore(stores.lesson, isSilencedByLesson)) return null;
+  if (useGuide(({ isSilent }) => isSilent)) return null;
   const { phrase, brief = phrase } = describeStatus(session);
   return <div className="overview__reason">{session.playhead.event > 0 && say(brief)}</div>;
 }

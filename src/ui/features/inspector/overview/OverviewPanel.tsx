@@ -14,7 +14,7 @@ import {
   isAnswerReached,
   isQuestion,
 } from '../../../../session/exercises/exerciseAnswer';
-import { useApp } from '../../../state/context/appContext';
+import { useApp, useGuide } from '../../../state/context/appContext';
 import { CourseInvitation } from '../../syllabus/CourseInvitation';
 import { createLazyComponent } from '../../../components/createLazyComponent';
 import { LazyBoundary } from '../../../components/LazyBoundary';
@@ -38,7 +38,7 @@ const TextbookExerciseEnd = createLazyComponent(
 export function OverviewPanel(): ReactNode {
   const { session, stores } = useApp();
   const opened = useStore(stores.player, (state) => state.opened);
-  const isInLesson = useStore(stores.lesson, ({ active }) => active !== null);
+  const isInLesson = useGuide(({ ownsRun }) => ownsRun);
   const isExercise =
     session.scenario.branch === undefined &&
     (hasRounds(session) || (!isInLesson && isQuestion(session.scenario)));

@@ -11,6 +11,7 @@ import { addVersionsToScenario } from '../../../../scenario/versions/simulatorVe
 import type { Playhead } from '../../../../session/types';
 import type { App } from '../../../state/context/appContext';
 import { getComparison } from '../../../state/context/currentMode';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 /** Strips the scenario's descriptive fields and folds the user's commands into its script. */
 function toSceneScenario({ scenario, made }: RunInShareLink): Scenario {
@@ -71,8 +72,9 @@ export function shouldCaptureEntireRun({ session, stores }: App): boolean {
  * Returns the lesson scene being shown if the user has not changed it since it opened, so that it
  * can be copied as is.
  */
-export function getUnmodifiedLessonScene({ session, stores }: App): LessonScene | null {
-  const { run = null, phase, isNarrated } = stores.lesson.getState().active ?? {};
+export function getUnmodifiedLessonScene(app: App): LessonScene | null {
+  const { session } = app;
+  const { run = null, phase, isNarrated } = getLessonStore(app).getState().active ?? {};
   const from = run?.from;
   if (run === null || !from) return null;
   const { playhead, commands } = session;

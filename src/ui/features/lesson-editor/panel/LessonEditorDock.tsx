@@ -25,6 +25,7 @@ import { QuestionPicker } from './QuestionPicker';
 import { openHomeworkEditor, toggleLessonEditor } from './toggleLessonEditor';
 import { useEditorTexts } from '../scene-form/useEditorTexts';
 import { LessonTextField } from '../scene-form/LessonTextField';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 import './lessonEditor.css';
 import './homeworkEditor.css';
 
@@ -108,7 +109,7 @@ function handleKeyDown(event: KeyboardEvent<HTMLElement>): void {
 
 function EditorHeader(): ReactNode {
   const { t } = useEditorTexts();
-  const { stores } = useApp();
+  const app = useApp();
   const { draft, past, future, isSaved, told } = useStore(draftStore.store);
   return (
     <header className="writing__head">
@@ -141,7 +142,7 @@ function EditorHeader(): ReactNode {
         label={t('writing.close')}
         icon={X}
         iconSize={18}
-        onPress={() => stores.lesson.setState({ writing: false })}
+        onPress={() => getLessonStore(app).setState({ writing: false })}
       />
       {!isSaved && (
         <p className="writing__alert" role="alert">

@@ -25,7 +25,9 @@ import {
 } from '../drafts/chooseSceneTimeRange';
 import { exportPanelStore } from '../drafts/pickerStore';
 import { suggestSceneTitle } from '../drafts/suggestSceneTitle';
-import { openLessonEditorPanel, closeProgramEditor } from '../../../state/actions/editorActions';
+import { closeProgramEditor } from '../../../state/actions/editorActions';
+import { openLessonEditorPanel } from './openLessonEditorPanel';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 async function captureCurrentScene(app: App): Promise<LessonScene> {
   const other = getUnmodifiedLessonScene(app);
@@ -125,7 +127,7 @@ function appendScene(scene: DraftScene): void {
 }
 
 async function captureAndAppend(app: App): Promise<void> {
-  const { session, stores, controls } = app;
+  const { session, controls } = app;
   const { scenario } = session;
   const taken = captureCurrentScene(app);
   // Pause only after capturing the run, because the captured time range depends on whether the run
@@ -139,7 +141,7 @@ async function captureAndAppend(app: App): Promise<void> {
   openLessonEditorPanel(app);
   // While a lesson is playing, the editor is hidden, so show a notification to confirm that the
   // scene was added.
-  if (stores.lesson.getState().active === null) return;
+  if (getLessonStore(app).getState().active === null) return;
   const { draft } = draftStore.store.getState();
   const values = { title: getLessonDisplayTitle(draft), count: draft.scenes.length };
   const way = { key: 'writing.show', go: app.router.returnToSimulate };

@@ -3,14 +3,13 @@
  * to the editor.
  */
 import { useLayoutEffect } from 'react';
-import { useStore } from 'zustand';
 import { getInstanceKey } from '../../../../lessons';
 import { chooseScenes } from '../../../../lessons/templates/sceneGroups';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import type { App } from '../../../state/context/appContext';
-import { useApp } from '../../../state/context/appContext';
+import { useApp, useGuide } from '../../../state/context/appContext';
 import { previewLesson } from '../../lesson/control/openLessonInstance';
-import { reservePanelWhileLoading } from '../../../state/stores/lessonStore';
+import { reservePanelWhileLoading, getLessonStore } from '../../../state/stores/lessonStore';
 import { draftStore, getDraftProgressId } from '../drafts/draftStoreInstance';
 import { previewStudentStore } from '../drafts/previewInstance';
 import { buildPreviewLesson } from '../drafts/buildLesson';
@@ -49,15 +48,15 @@ export function playDraftLesson(app: App): Promise<void> {
  */
 export function useHideEditorWhilePresenting(): void {
   const app = useApp();
-  const present = useStore(pageStore, (state) => state.present);
+  const present = useGuide(({ isProjected }) => isProjected);
   useLayoutEffect(() => {
     if (!present) return;
-    const { lesson } = app.stores;
+    const lesson = getLessonStore(app);
     const isEmpty = draftStore.store.getState().draft.scenes.length === 0;
     if (!isEmpty) void reservePanelWhileLoading(lesson, playFrom(app, 0));
     lesson.setState({ writing: false });
-    const unsubscribe = pageStore.subscribe((now) => {
-      if (now.present) return;
+    const unsubscribe = app.guide.subscribe(({ isProjected }) => {
+      if (isProjected) return;
       unsubscribe();
       lesson.setState({ writing: true });
     });

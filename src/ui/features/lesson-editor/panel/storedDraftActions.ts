@@ -2,7 +2,6 @@
 import type { LoadedLesson } from '../../../../lessons';
 import { loadPracticeTemplate } from '../../../../lessons';
 import { generateRandomId } from '../../../lib/randomId';
-import { openLessonEditorPanel } from '../../../state/actions/editorActions';
 import type { App } from '../../../state/context/appContext';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { markOwnHomework } from '../../../state/stores/ownHomework';
@@ -21,6 +20,7 @@ import { exportPanelStore } from '../drafts/pickerStore';
 import { previewStudentStore } from '../drafts/previewInstance';
 import { addReadyMadeQuestion } from '../drafts/sceneGroupEdits';
 import { readLessonFile } from '../../lesson/control/readLessonFile';
+import { openLessonEditorPanel } from './openLessonEditorPanel';
 
 function showEditor(app: App, showsExport: boolean): void {
   exportPanelStore.setState({ isOpen: showsExport });
@@ -61,7 +61,7 @@ export const STORED_DRAFT_ACTIONS = {
   present: withLesson(async (lesson, progressId, app) => {
     const { studentId } = previewStudentStore.getState();
     await previewLesson(app, lesson, progressId, 0, studentId, 'teach');
-    if (pageStore.getState().loadError === null) app.modes.togglePresentation(app.stores);
+    if (pageStore.getState().loadError === null) app.modes.togglePresentation(app);
   }),
   grade: withLesson((lesson, _progressId, app) => openGradingPage(app, { lesson })),
   print: withLesson(({ lesson }) => openWorksheetDialog(lesson), buildExamLesson),

@@ -4,18 +4,18 @@ import { markSuggestionDone } from '../../../state/stores/completedSuggestionsSt
 import { showNotice } from '../../../state/stores/noticeStore';
 import type { App } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
-import { isEditingLesson } from '../../../state/stores/lessonStore';
+import { isEditingLesson, getLessonStore } from '../../../state/stores/lessonStore';
 import { isKeyWithheld } from '../../../state/stores/ownHomework';
 import { getDefaultLessonTitle } from '../drafts/buildLesson';
 import { createHomeworkDraft, lessonToDraft } from '../drafts/lessonDraft';
 import { draftStore, getDraftProgressId } from '../drafts/draftStoreInstance';
 import { exportPanelStore } from '../drafts/pickerStore';
-import { openLessonEditorPanel } from '../../../state/actions/editorActions';
 import { copyRun } from '../../../state/actions/replaceRun';
 import { getComparison, getPageApp } from '../../../state/context/currentMode';
+import { openLessonEditorPanel } from './openLessonEditorPanel';
 
-const isEditorShown = ({ stores: { lesson, view } }: App): boolean =>
-  isEditingLesson(lesson.getState()) && view.getState().panel === null;
+const isEditorShown = (app: App): boolean =>
+  isEditingLesson(getLessonStore(app).getState()) && app.stores.view.getState().panel === null;
 
 /** The editor captures the run of Simulate, and the author wants the faults on screen in it. */
 function takeBranchToSimulate({ router }: App): void {
@@ -35,17 +35,17 @@ function takeBranchToSimulate({ router }: App): void {
 
 /** Opens or closes the lesson editor. Also closes any lesson that is playing. */
 export function toggleLessonEditor(app: App): void {
-  const { lesson, view } = app.router.apps.simulate.stores;
+  const { simulate } = app.router.apps;
   const isOpen = isEditorShown(app);
   markSuggestionDone('lesson');
-  const { active } = getPageApp(app).stores.lesson.getState();
+  const { active } = getLessonStore(getPageApp(app)).getState();
   if (active !== null) {
     app.router.returnToSimulate();
     if (!isKeyWithheld(active)) offerCopy(active);
   } else if (app.stores.branch.getState() !== null) takeBranchToSimulate(app);
-  view.setState({ panel: null });
+  simulate.stores.view.setState({ panel: null });
   exportPanelStore.setState({ isOpen: false });
-  if (isOpen) lesson.setState({ writing: false });
+  if (isOpen) getLessonStore(simulate).setState({ writing: false });
   else openLessonEditorPanel(app);
 }
 

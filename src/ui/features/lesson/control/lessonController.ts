@@ -3,7 +3,6 @@ import type { LoadedLesson, SceneDryRun } from '../../../../lessons';
 import { startSceneDryRun } from '../../../../lessons';
 import { isNarratedStep } from '../../../../lessons/sceneSteps';
 import { countPages } from '../../../../lessons/slides';
-import { chooseLessonNodeLayout } from '../../../../drawing/layout/chooseLessonNodeLayout';
 import type { Playhead } from '../../../../session/types';
 import { markSuggestionDone } from '../../../state/stores/completedSuggestionsStore';
 import { pageStore } from '../../../state/stores/globalUiStore';
@@ -11,7 +10,11 @@ import type { App } from '../../../state/context/appContext';
 import { runInTimeSlices } from '../../../lib/timeSlicing';
 import { findSavedWork, saveWork } from '../../../state/stores/homeworkStore';
 import type { ActiveLesson, LessonInstance } from '../../../state/stores/lessonStore';
-import { getLessonAsWritten, isAwaitingAnswer } from '../../../state/stores/lessonStore';
+import {
+  getLessonAsWritten,
+  isAwaitingAnswer,
+  getLessonStore,
+} from '../../../state/stores/lessonStore';
 import type { LessonProgress } from '../../../state/stores/lessonProgress';
 import { getActiveApp } from '../../../state/context/currentMode';
 import type { OpenedLesson } from './saveProgress';
@@ -28,6 +31,7 @@ import { updateLessonProgress } from './sceneProgress';
 import { enterLessonMode } from './lessonMode';
 import { canBranch, openSceneAsBranch } from '../../../state/actions/branchActions';
 import { describeSceneLayout } from './sceneLayout';
+import { createLessonGuide } from './lessonGuide';
 
 /** Opens a lesson at scene `at`, in the `App` of Learn. */
 export function openLesson(
@@ -39,7 +43,7 @@ export function openLesson(
   instance: LessonInstance | null = null,
 ): void {
   const app = router.apps.learn;
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   const template = instance?.template ?? loaded;
   // Another instance or another student continues the same lesson.
   const isNew = active === null || getLessonAsWritten(active) !== template;
@@ -49,7 +53,7 @@ export function openLesson(
       openLesson(app, left.loaded, left.id, left.at, left, left.instance),
     );
   } else if (router.shown.getState() === 'branch') router.show('learn');
-  app.stores.lesson.setState({ isExploring: false });
+  getLessonStore(app).setState({ isExploring: false });
   app.stores.view.setState({ panel: null });
   pageStore.setState({ dialog: null, loadError: null });
   void openScene(app, { loaded, instance, id, tried, responses }, at, {
@@ -62,7 +66,7 @@ export function openLesson(
  * `questionIndex` is the scene to return to.
  */
 export function goToLessonScene(app: App, at: number, questionIndex: number | null = null): void {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (active !== null) void openScene(app, active, at, { questionIndex });
 }
 
@@ -71,13 +75,13 @@ export function goToLessonScene(app: App, at: number, questionIndex: number | nu
  * instead, because the task is still unsolved.
  */
 export function goToLessonSceneEnd(app: App, at: number): void {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (active !== null) void openScene(app, active, at, { seen: !isStudentHomework(active) });
 }
 
 /** A step opens on the picture that its text describes, instead of playing again. */
 export function goToPreviousScene(app: App): void {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (active === null) return;
   const at = active.at - 1;
   const seen = isNarratedStep(active.loaded.lesson.scenes, at) && !isRunWithheld({ ...active, at });
@@ -86,7 +90,7 @@ export function goToPreviousScene(app: App): void {
 
 /** Restarts the open scene, with its question unanswered. */
 export function retryScene(app: App): void {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (active === null) return;
   const { at, questionIndex, loaded } = active;
   const scene = loaded.scenes[at];
@@ -100,7 +104,7 @@ export function retryScene(app: App): void {
 export async function restoreScene(app: App, left: ActiveLesson, place: Playhead): Promise<void> {
   const { run, at } = left;
   if (run === null || run.scene.scene.task !== undefined) return goToLessonScene(app, at);
-  const { lesson } = app.stores;
+  const lesson = getLessonStore(app);
   const { tried, responses } = lesson.getState().active ?? left;
   const opened = { ...left, run, tried, responses, phase: 'opens' } as const;
   saveProgress(opened, at);
@@ -113,7 +117,7 @@ export async function restoreScene(app: App, left: ActiveLesson, place: Playhead
 
 /** Restarts the lesson from its first scene and clears all answers. */
 export function restartLesson(app: App): void {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (active !== null) void openScene(app, { ...active, tried: {}, responses: {} }, 0);
 }
 
@@ -134,7 +138,7 @@ async function openScene(
   at: number,
   { questionIndex = null, entry = 'keep', seen = false }: OpenSceneOptions = {},
 ): Promise<void> {
-  const { lesson } = app.stores;
+  const lesson = getLessonStore(app);
   const scene = loaded.scenes[at];
   if (questionIndex === null) saveProgress({ loaded, instance, id, tried, responses }, at);
   app.controls.pause();
@@ -143,8 +147,8 @@ async function openScene(
   const opened = {
     ...fresh,
     revealed: false,
-    chooseLayout: chooseLessonNodeLayout,
     describeLayout: describeSceneLayout,
+    createGuide: createLessonGuide,
     loaded,
     instance,
     id,
@@ -212,7 +216,7 @@ function canSkipDryRun({ from, scene: { scene, scenario } }: SceneDryRun): boole
  * solved in the scene's own run, so it only gets the controls, as graded work does.
  */
 export function exploreScene(app: App): void {
-  const { lesson } = app.stores;
+  const lesson = getLessonStore(app);
   if (!canBranch(app) || lesson.getState().active?.run?.scene.scene.task !== undefined)
     return lesson.setState({ isExploring: true });
   openSceneAsBranch(app);

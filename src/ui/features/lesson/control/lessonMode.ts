@@ -7,6 +7,7 @@ import { isLessonMode } from '../../../state/modes/modeTransitions';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { showNotice } from '../../../state/stores/noticeStore';
 import { keepSceneInUrl } from './sceneInUrl';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 type LessonLocation = Pick<LessonMode<never>, 'page' | 'url'>;
 
@@ -24,7 +25,7 @@ export function enterLessonMode(
   lesson: LoadedLesson,
   resume: (left: ActiveLesson) => void,
 ): void {
-  const { mode, stores, router } = app;
+  const { mode, router } = app;
   const { page = 'learn', url = null } = locations.get(lesson) ?? {};
   // The last scene may hold another student's answer.
   if (router.shown.getState() !== 'learn') router.clear('learn');
@@ -38,11 +39,11 @@ export function enterLessonMode(
     if (kind === 'lesson') mode.onLeave(keepSceneInUrl(app, url));
   }
   mode.onLeave((event) => {
-    const { active } = stores.lesson.getState();
-    stores.lesson.setState({ active: null, isExploring: false });
+    const { active } = getLessonStore(app).getState();
+    getLessonStore(app).setState({ active: null, isExploring: false });
     if (active === null) return;
     const go = (): void => resume(active);
-    if (page === 'learn') stores.lesson.setState({ resume: go });
+    if (page === 'learn') getLessonStore(app).setState({ resume: go });
     if (event.type === 'hide' && event.cause !== undefined)
       showNotice({
         key: 'lesson.madeRoom',

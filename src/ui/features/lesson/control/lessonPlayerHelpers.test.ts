@@ -5,11 +5,6 @@
 import { describe, expect, it } from 'vitest';
 import { looksLikeLessonDocument } from '../../../../scenario/parsing/detectDocument';
 import { buildLessonSceneScenario } from './sceneRun';
-import {
-  createLessonStore,
-  shouldHideStuckRunWarning,
-  shouldPlayAfterCommand,
-} from '../../../state/stores/lessonStore';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { getSectionTitleAt } from './lessonSections';
 import {
@@ -19,6 +14,8 @@ import {
   findUnfinishedLesson,
 } from '../../../state/stores/lessonProgress';
 import { splitBoldText } from '../../../../lessons/splitBoldText';
+import { createLessonGuide } from './lessonGuide';
+import { runGuide } from '../../../state/guides/runGuide';
 
 const strong = (text: string): readonly string[] =>
   splitBoldText(text).map((part) => (part.strong ? `<${part.text}>` : part.text));
@@ -110,6 +107,7 @@ describe('after a command', () => {
     phase,
     run: null,
     onStage: null,
+    createGuide: createLessonGuide,
     instance: null,
     response: null,
     questionIndex: null,
@@ -121,19 +119,14 @@ describe('after a command', () => {
     responses: {},
     loaded: { lesson: { v: 1, title: 'x', scenes }, scenes: [] },
   });
-  const plays = (one: ActiveLesson | null, command: 'crash' | 'hold'): boolean =>
-    shouldPlayAfterCommand(
-      { ...createLessonStore().getState(), active: one },
-      command === 'hold' ? { do: 'hold' } : { do: 'crash', node: 'n1' },
-    );
+  const plays = (one: ActiveLesson): boolean =>
+    createLessonGuide(one)(runGuide).afterFault === 'play';
 
-  it('playback continues in an unsolved task, unless the command is a hold', () => {
-    expect(plays(createActiveLesson(1, 'stands'), 'crash')).toBe(true);
-    expect(plays(createActiveLesson(1, 'plays'), 'crash')).toBe(true);
-    expect(plays(createActiveLesson(1, 'stands'), 'hold')).toBe(false);
-    expect(plays(createActiveLesson(1, 'seen'), 'crash')).toBe(false);
-    expect(plays(createActiveLesson(0, 'stands'), 'crash')).toBe(false);
-    expect(plays(null, 'crash')).toBe(false);
+  it('playback continues in an unsolved task', () => {
+    expect(plays(createActiveLesson(1, 'stands'))).toBe(true);
+    expect(plays(createActiveLesson(1, 'plays'))).toBe(true);
+    expect(plays(createActiveLesson(1, 'seen'))).toBe(false);
+    expect(plays(createActiveLesson(0, 'stands'))).toBe(false);
   });
 });
 
@@ -149,9 +142,6 @@ describe('lesson file detection', () => {
 it('does not say why a task’s cluster is stuck before the learner has tried', () => {
   const loaded = { lesson: { scenes: [{ task: {} }] } };
   const isHidden = (phase: string): boolean =>
-    shouldHideStuckRunWarning({
-      ...createLessonStore().getState(),
-      active: { loaded, at: 0, phase } as never,
-    });
+    createLessonGuide({ loaded, at: 0, phase } as never)(runGuide).hidesStuckWarning;
   expect(['stands', 'plays'].map(isHidden)).toEqual([true, false]);
 });

@@ -11,6 +11,7 @@ import { setLessonLocation } from './lessonMode';
 import { findSourceScene, isPractice, isVaryingScene } from './sceneDisplayRules';
 import type { Commit } from '../../../state/context/routerTypes';
 import { showLoadError } from '../../../state/persistence/openRuns';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 export type LessonStart = Pick<LessonProgress, 'id' | 'at' | 'tried' | 'responses'>;
 
@@ -86,7 +87,7 @@ function findFirstPart(active: ActiveLesson): number {
 
 /** Draws a new instance, and opens it at the first part of the current question. */
 export async function openAnotherInstance(app: App): Promise<void> {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (active === null || active.instance === null) return;
   const { id, tried } = active;
   const instance = { ...active.instance, key: generateSeed() };

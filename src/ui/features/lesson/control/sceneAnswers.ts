@@ -2,13 +2,13 @@
 import type { QuestionResponse } from '../../../../lessons';
 import { computeCorrectResponse, getQuestionType, isCorrectResponse } from '../../../../lessons';
 import type { App } from '../../../state/context/appContext';
-import { pageStore } from '../../../state/stores/globalUiStore';
 import type { SceneResponses } from '../../../state/stores/lessonProgress';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
-import { isAwaitingAnswer } from '../../../state/stores/lessonStore';
+import { isAwaitingAnswer, getLessonStore } from '../../../state/stores/lessonStore';
 import { saveProgress } from './saveProgress';
 import { isPractice, isStudentHomework, usesExerciseSheet } from './sceneDisplayRules';
 import { loadSceneRun } from './sceneRun';
+import { isPresenting } from '../../../state/stores/presentationStore';
 
 /** Returns the answer to show in a reopened scene. A presenter always gets the open question. */
 export function findEarlierResponse({
@@ -18,7 +18,7 @@ export function findEarlierResponse({
 }: ActiveLesson): QuestionResponse | null {
   const { ask, task } = loaded.lesson.scenes[at] ?? {};
   const response = responses[at];
-  if (!ask || task || pageStore.getState().present) return null;
+  if (!ask || task || isPresenting()) return null;
   // The author may have changed the question since.
   if (response?.type !== getQuestionType(ask)) return null;
   return response.type === 'choice' && !ask.options?.[response.value] ? null : response;
@@ -33,7 +33,7 @@ export const findMiss = ({ instance, tried, at }: ActiveLesson): QuestionRespons
  * in the meantime. An exercise sheet shows the feedback at once, and plays only on request.
  */
 export async function answerQuestion(app: App, response: QuestionResponse): Promise<void> {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   const { run = null } = active ?? {};
   if (active === null || run === null || run.from === null) return;
   if (active.phase !== 'stands' || active.response !== null) return;
@@ -58,7 +58,7 @@ export async function answerQuestion(app: App, response: QuestionResponse): Prom
       ? withMisses({ ...otherMisses, [active.at]: response })
       : { ...withMisses(otherMisses), responses, response, revealed: true };
   saveProgress(answered, active.questionIndex ?? active.at);
-  app.stores.lesson.setState({ active: answered });
+  getLessonStore(app).setState({ active: answered });
   if (answered.response !== null && !usesExerciseSheet(answered)) await playPastQuestion(app);
 }
 
@@ -71,14 +71,14 @@ export async function playPastQuestion(app: App): Promise<void> {
  * unanswered question or no run.
  */
 export async function playSceneWithoutAnswering(app: App): Promise<boolean> {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (active === null || !isAwaitingAnswer(active) || isStudentHomework(active)) return false;
   const { run } = active;
   if (run === null || run.from === null) return false;
   return loadSceneRun(app, { ...active, run, phase: 'plays' }, run.from, run.until, 'keep');
 }
 
-export function setAnswerRevealed({ stores }: App, revealed: boolean): void {
-  const { active } = stores.lesson.getState();
-  if (active !== null) stores.lesson.setState({ active: { ...active, revealed } });
+export function setAnswerRevealed(app: App, revealed: boolean): void {
+  const { active } = getLessonStore(app).getState();
+  if (active !== null) getLessonStore(app).setState({ active: { ...active, revealed } });
 }

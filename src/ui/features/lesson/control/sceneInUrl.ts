@@ -2,10 +2,12 @@
 import { getSceneUrl } from '../../../lib/route';
 import type { App } from '../../../state/context/appContext';
 import { isPractice } from './sceneDisplayRules';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 /** `url` names the lesson. Returns a function that stops following it. */
-export function keepSceneInUrl({ router, stores }: App, url: string): () => void {
-  return stores.lesson.subscribe(({ active }) => {
+export function keepSceneInUrl(app: App, url: string): () => void {
+  const { router } = app;
+  return getLessonStore(app).subscribe(({ active }) => {
     const { href } = window.location;
     // The URL may be a branch's. Practice has a URL of its own, and a link must not skip a part of it.
     if (active === null || isPractice(active) || getSceneUrl(href) !== url) return;

@@ -10,11 +10,12 @@ import type { Playhead } from '../../../../session/types';
 import type { App } from '../../../state/context/appContext';
 import { isAtRunEnd } from '../../../state/player/isAtRunEnd';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
-import { isAwaitingAnswer } from '../../../state/stores/lessonStore';
+import { isAwaitingAnswer, getLessonStore } from '../../../state/stores/lessonStore';
 
 /** Evaluates the scene's task at the playhead. Returns null if the scene has no task. */
-export function getLessonTaskState({ session, stores }: App): LessonTaskProgress | null {
-  const { active } = stores.lesson.getState();
+export function getLessonTaskState(app: App): LessonTaskProgress | null {
+  const { session } = app;
+  const { active } = getLessonStore(app).getState();
   const { run = null } = active ?? {};
   const task = run?.scene.scene.task;
   if (run === null || run.from === null || task === undefined) return null;
@@ -22,8 +23,9 @@ export function getLessonTaskState({ session, stores }: App): LessonTaskProgress
 }
 
 /** True if the computed run solves the task, regardless of the playhead position. */
-export function isTaskSolvedByRun({ session, stores }: App): boolean {
-  const { run = null } = stores.lesson.getState().active ?? {};
+export function isTaskSolvedByRun(app: App): boolean {
+  const { session } = app;
+  const { run = null } = getLessonStore(app).getState().active ?? {};
   const task = run?.scene.scene.task;
   if (run === null || run.from === null || task === undefined) return false;
   return evaluateLessonTask(session, task, run.from, session.ended !== null, session.frontier)
@@ -35,8 +37,8 @@ export function isTaskSolvedByRun({ session, stores }: App): boolean {
  * solved.
  */
 export function updateLessonProgress(app: App): void {
-  const { session, stores } = app;
-  const { active } = stores.lesson.getState();
+  const { session } = app;
+  const { active } = getLessonStore(app).getState();
   const { run = null } = active ?? {};
   if (active === null || run === null || run.from === null) return;
   if (active.phase === 'opens' || active.phase === 'failed') return;
@@ -60,10 +62,10 @@ function updateSceneProgress(
     // same timestamp.
     const end = findSceneEnd(session, scene, from);
     if (phase !== 'seen' || end?.event !== activeLesson.end?.event)
-      stores.lesson.setState({ active: { ...activeLesson, phase: 'seen', end } });
+      getLessonStore(app).setState({ active: { ...activeLesson, phase: 'seen', end } });
     if (end !== null && end.event < session.playhead.event) seekAndPause(app, end);
   } else if (phase === 'stands' && stores.player.getState().playing) {
-    stores.lesson.setState({ active: { ...activeLesson, phase: 'plays' } });
+    getLessonStore(app).setState({ active: { ...activeLesson, phase: 'plays' } });
   }
 }
 
@@ -82,10 +84,10 @@ function updateTaskProgress(
     const place = state.at ?? session.playhead;
     const { done } = run.scene.scene.task ?? {};
     const solved = done === undefined ? null : fillPlaceholders(done, session, from, place);
-    stores.lesson.setState({ active: { ...activeLesson, phase: 'seen', solved } });
+    getLessonStore(app).setState({ active: { ...activeLesson, phase: 'seen', solved } });
     seekAndPause(app, place);
   } else if (phase === 'stands' && stores.player.getState().playing) {
-    stores.lesson.setState({ active: { ...activeLesson, phase: 'plays' } });
+    getLessonStore(app).setState({ active: { ...activeLesson, phase: 'plays' } });
   }
 }
 

@@ -9,6 +9,7 @@ import { prefersReducedMotion } from '../../../lib/reducedMotion';
 import type { App } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { updateLessonProgress } from './sceneProgress';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 /** Wall-clock limits of a step: the least for all of it, and the most for its messages. */
 const MIN_STEP_MS = 1200;
@@ -16,7 +17,7 @@ const MAX_STEP_TRAVEL_MS = 4000;
 
 /** Opens a lesson scene's run, paused at `place`. The run cannot continue past `end`. */
 export async function loadSceneRun(
-  { stores, runAccess }: App,
+  app: App,
   activeLesson: ActiveLesson & { readonly run: SceneDryRun },
   place: Playhead,
   end: Playhead | null,
@@ -28,9 +29,9 @@ export async function loadSceneRun(
   const attempt = userCommands.length === 0 ? scenario : { ...scenario, commands };
   const show = getSceneView(activeLesson.run.scene);
   const onStage = buildLessonSceneScenario(attempt, show, end);
-  stores.lesson.setState({ active: { ...activeLesson, onStage } });
-  stores.view.setState({ messages: 'focus' });
-  return (await runAccess.openAtPosition(onStage, place, entry, beside, 'scene')) !== null;
+  getLessonStore(app).setState({ active: { ...activeLesson, onStage } });
+  app.stores.view.setState({ messages: 'focus' });
+  return (await app.runAccess.openAtPosition(onStage, place, entry, beside, 'scene')) !== null;
 }
 
 /**
@@ -59,8 +60,8 @@ export function buildLessonSceneScenario(
 
 /** Plays to the end of the open scene in one movement, unless the author has chosen a speed. */
 export function playStep(app: App): void {
-  const { session, stores, controls } = app;
-  const { run } = stores.lesson.getState().active ?? {};
+  const { session, controls } = app;
+  const { run } = getLessonStore(app).getState().active ?? {};
   if (!run?.until) return;
   if (session.scenario.view?.pace !== undefined && !prefersReducedMotion()) return controls.play();
   const toUs = run.until.us;

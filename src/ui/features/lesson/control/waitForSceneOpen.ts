@@ -1,19 +1,20 @@
 /** Waits for a lesson's scene after a reload. */
 import type { App } from '../../../state/context/appContext';
 import { isStudentHomework } from './sceneDisplayRules';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 /**
  * Resolves once the lesson scene has opened. Until then the page holds the previous run, which
  * could give away the answer to a question.
  */
-export function waitForSceneOpen({ stores }: App): Promise<void> {
+export function waitForSceneOpen(app: App): Promise<void> {
   const isSceneOpen = (): boolean => {
-    const { active } = stores.lesson.getState();
+    const { active } = getLessonStore(app).getState();
     return active?.phase !== 'opens' || isStudentHomework(active);
   };
   if (isSceneOpen()) return Promise.resolve();
   return new Promise((resolve) => {
-    const unsubscribe = stores.lesson.subscribe(() => {
+    const unsubscribe = getLessonStore(app).subscribe(() => {
       if (!isSceneOpen()) return;
       unsubscribe();
       resolve();

@@ -7,9 +7,8 @@ import type { KeyboardEvent, ReactNode } from 'react';
 import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { pageStore } from '../../../state/stores/globalUiStore';
 import { isScormPackage } from '../../../lib/detectHosting';
-import { useApp } from '../../../state/context/appContext';
+import { useApp, useGuide } from '../../../state/context/appContext';
 import { ActionButton } from '../../actions/ActionButton';
 import { Button } from '../../../components/Button';
 import { lessonPlayerTexts } from '../../../../i18n/en/learn/lessonPlayer';
@@ -38,6 +37,7 @@ import { fillsPage } from '../control/sceneLayout';
 import { CheckAnswerButton, LessonSceneQuestion } from './SceneQuestion';
 import { useFocusOnNext, useLessonProgress } from './useLessonEffects';
 import { NextActivities } from '../../syllabus/NextActivities';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 import './lesson.css';
 import './exerciseSheet.css';
 
@@ -48,8 +48,8 @@ registerUiTranslations(lessonPlayerTexts);
 
 export function LessonPlayerPanel(): ReactNode {
   const app = useApp();
-  const activeLesson = useStore(app.stores.lesson, (state) => state.active);
-  const present = useStore(pageStore, (state) => state.present);
+  const activeLesson = useStore(getLessonStore(app), (state) => state.active);
+  const present = useGuide(({ isProjected }) => isProjected);
   useLessonProgress();
   useEffect(() => {
     if (activeLesson !== null && isPractice(activeLesson)) savePracticeProgress(app, activeLesson);
@@ -126,7 +126,7 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
 
 /** While the lesson has focus, letter and digit keys choose an answer and arrow keys move between answers. */
 function handleKeyDown(app: ReturnType<typeof useApp>, event: KeyboardEvent<HTMLElement>): void {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   if (event.altKey || event.ctrlKey || event.metaKey || event.shiftKey) return;
   const options = [...event.currentTarget.querySelectorAll<HTMLElement>('[data-option]')];
   if (active?.phase !== 'stands' || options.length === 0) return;

@@ -6,6 +6,7 @@ import { useApp } from '../../../state/context/appContext';
 import { GlossaryText } from '../../glossary/GlossaryText';
 import { splitBoldText } from '../../../../lessons/splitBoldText';
 import { isHomework } from '../control/sceneDisplayRules';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 interface Props {
   readonly text: string;
@@ -17,7 +18,10 @@ interface Props {
 
 export function LessonText({ text, noGlossary = false }: Props): ReactNode {
   // A definition can be the answer to a homework question.
-  const isGraded = useStore(useApp().stores.lesson, ({ active }) => !!active && isHomework(active));
+  const isGraded = useStore(
+    getLessonStore(useApp()),
+    ({ active }) => !!active && isHomework(active),
+  );
   return splitBoldText(text).map(({ text: part, strong }, index) => {
     const content = noGlossary || isGraded ? part : <GlossaryText text={part} />;
     return strong ? (

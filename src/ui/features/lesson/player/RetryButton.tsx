@@ -5,10 +5,10 @@ import { useEffect, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { Button } from '../../../components/Button';
 import { useApp } from '../../../state/context/appContext';
-import { pageStore } from '../../../state/stores/globalUiStore';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { retryScene } from '../control/lessonController';
 import type { AttemptReport } from '../control/reportAttempt';
+import { isPresenting } from '../../../state/stores/presentationStore';
 
 export interface AttemptProps {
   readonly activeLesson: ActiveLesson;
@@ -26,11 +26,7 @@ export function RetryButton({
   const button = useRef<HTMLButtonElement>(null);
   // The button that had the focus may just have disappeared. A presenter's keys must keep advancing.
   useEffect(() => {
-    if (
-      hasFailed &&
-      document.activeElement?.contains(button.current) &&
-      !pageStore.getState().present
-    )
+    if (hasFailed && document.activeElement?.contains(button.current) && !isPresenting())
       button.current?.focus({ preventScroll: true });
   }, [hasFailed, canJump]);
   const retryKey = loaded.lesson.scenes[at]?.task ? 'task.retry' : 'lesson.again';

@@ -31,6 +31,7 @@ import { getOptionLetter, listOptionKeys } from '../../../../lessons/answerOptio
 import { AnswerVerdict } from './AnswerVerdict';
 import { useQuestionFit } from './useQuestionFit';
 import { useKeptState } from '../../../lib/useKeptState';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNode {
   const { t } = useTranslation();
@@ -262,7 +263,7 @@ function Explanation({ answer, at, isCorrect = false }: ExplanationProps): React
   const app = useApp();
   const { t } = useTranslation();
   const { text, because, steps, see } = answer;
-  const scenes = app.stores.lesson.getState().active?.loaded.lesson.scenes ?? [];
+  const scenes = getLessonStore(app).getState().active?.loaded.lesson.scenes ?? [];
   const explainingScene = see === undefined ? -1 : scenes.findIndex(({ title }) => title === see);
   const Icon = isCorrect ? Check : X;
   return (

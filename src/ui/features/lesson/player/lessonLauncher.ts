@@ -1,7 +1,7 @@
 /** Opens lessons. The lesson player loads on first use. */
 import { notifyLoadFailed } from '../../../state/stores/noticeStore';
 import type { App } from '../../../state/context/appContext';
-import { reservePanelWhileLoading } from '../../../state/stores/lessonStore';
+import { reservePanelWhileLoading, getLessonStore } from '../../../state/stores/lessonStore';
 import type { Commit } from '../../../state/context/routerTypes';
 import { getRouteUrl } from '../../../lib/route';
 
@@ -29,9 +29,9 @@ export function launchLessonScene(app: App, id: string, at: number): void {
 
 /** Meanwhile, the lesson's panel says that it is loading. */
 export function loadWithLessonPlayer(
-  { stores }: App,
+  app: App,
   load: (player: Awaited<ReturnType<typeof loadLessonPlayer>>) => Promise<Commit>,
 ): Promise<Commit> {
   const loading = loadLessonPlayer().then(load);
-  return reservePanelWhileLoading(stores.lesson, loading).catch(() => notifyLoadFailed);
+  return reservePanelWhileLoading(getLessonStore(app), loading).catch(() => notifyLoadFailed);
 }

@@ -44,6 +44,7 @@ import {
   useSavedWork,
   useWithheldRun,
 } from './useHomeworkEffects';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 import './homework.css';
 
 registerUiTranslations(homeworkPlayerTexts);
@@ -54,9 +55,11 @@ interface Props {
 
 export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const { stores } = useApp();
+  const app = useApp();
   const setChangingId = (isChangingId: boolean): void =>
-    stores.lesson.setState(({ active }) => ({ active: active && { ...active, isChangingId } }));
+    getLessonStore(app).setState(({ active }) => ({
+      active: active && { ...active, isChangingId },
+    }));
   const { loaded, at, instance, isNarrated = false } = activeLesson;
   const scene = loaded.lesson.scenes[at];
   const asksForId = asksForStudentId(activeLesson);

@@ -15,6 +15,7 @@ import { openGradingPage } from '../../../state/actions/openGradingPage';
 import { isKeyWithheld } from '../../../state/stores/ownHomework';
 import { receiptStore } from '../../../state/stores/receiptStore';
 import { describeResponse } from './describeResponse';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 import './homework.css';
 
 registerUiTranslations({ ...lessonPlayerTexts, ...homeworkPlayerTexts });
@@ -23,7 +24,7 @@ export function ReceiptDialog(): ReactNode {
   const { t } = useTranslation();
   const { text } = useStore(receiptStore);
   const app = useApp();
-  const { active } = useStore(app.stores.lesson);
+  const { active } = useStore(getLessonStore(app));
   // Grading the open homework would show the student its answers.
   const canGrade = active === null || !isKeyWithheld(active);
   const submission = decodeSubmission(text);

@@ -8,7 +8,6 @@ import { watchOtherTabs } from '../../../lib/browserStorage';
 import type { App } from '../../../state/context/appContext';
 import { isScormPackage } from '../../../lib/detectHosting';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
-import { pageStore } from '../../../state/stores/globalUiStore';
 import {
   findSavedWork,
   hasSameCommands,
@@ -20,13 +19,19 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { goToLessonScene } from '../../../features/lesson/control/lessonController';
 import { askForStudentId } from '../../../features/lesson/control/openLessonInstance';
 import { isTaskSolvedByRun } from '../../../features/lesson/control/sceneProgress';
+import {
+  stopPresenting,
+  isPresenting,
+  presentationStore,
+} from '../../../state/stores/presentationStore';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 /** The actions that each run of a task had when this tab last saved it. */
 const savedCommands = new WeakMap<Scenario, readonly Command[]>();
 
 /** Shows what the student did in another tab. A task reopens, so that new actions add to those. */
 function followOtherTab(app: App): void {
-  const { active } = app.stores.lesson.getState();
+  const { active } = getLessonStore(app).getState();
   const scene = active?.loaded.scenes[active.at];
   const before = scene && findSavedWork(scene).attempt;
   reloadWork();
@@ -44,8 +49,8 @@ export function useSavedWork(activeLesson: ActiveLesson, solvedAt: Playhead | nu
   const tick = useSessionTick();
   useEffect(() => watchOtherTabs('homework.', () => followOtherTab(app)), [app]);
   useEffect(() => {
-    const { session, stores } = app;
-    const { loaded, at, phase, onStage } = stores.lesson.getState().active ?? activeLesson;
+    const { session } = app;
+    const { loaded, at, phase, onStage } = getLessonStore(app).getState().active ?? activeLesson;
     const scene = loaded.scenes[at];
     if (scene?.scene.task === undefined || phase === 'opens' || session.scenario !== onStage)
       return;
@@ -71,7 +76,7 @@ export function useIdOnReturn(): void {
   const app = useApp();
   useEffect(() => {
     const askForId = ({ persisted }: PageTransitionEvent): void => {
-      const { id = '', instance } = app.stores.lesson.getState().active ?? {};
+      const { id = '', instance } = getLessonStore(app).getState().active ?? {};
       if (persisted && !isScormPackage && instance?.purpose === 'homework')
         askForStudentId(app, instance.template, id);
     };
@@ -85,24 +90,25 @@ export function useNoPresentation(isStudent: boolean): void {
   useEffect(() => {
     if (!isStudent) return undefined;
     const endPresentation = (): void => {
-      if (pageStore.getState().present) pageStore.setState({ present: false });
+      if (isPresenting()) stopPresenting();
     };
     endPresentation();
-    return pageStore.subscribe(endPresentation);
+    return presentationStore.subscribe(endPresentation);
   }, [isStudent]);
 }
 
 /** While `isWithheld`, closes the inspector, which includes Steps, and turns off the page's shortcuts. */
 export function useWithheldRun(isWithheld: boolean): void {
-  const { stores } = useApp();
+  const app = useApp();
   useEffect(() => {
     if (!isWithheld) return undefined;
+    const { stores } = app;
     const closePanels = (): void => {
       if (stores.view.getState().panel !== null) stores.view.setState({ panel: null });
     };
     // Shortcuts are bound on the window, so they never see an event that stops at the document.
     const stopShortcut = (event: KeyboardEvent): void => event.stopPropagation();
-    stores.lesson.setState({ isExploring: false });
+    getLessonStore(app).setState({ isExploring: false });
     closePanels();
     const unsubscribe = stores.view.subscribe(closePanels);
     document.addEventListener('keydown', stopShortcut);
@@ -110,5 +116,5 @@ export function useWithheldRun(isWithheld: boolean): void {
       unsubscribe();
       document.removeEventListener('keydown', stopShortcut);
     };
-  }, [stores, isWithheld]);
+  }, [app, isWithheld]);
 }

@@ -23,6 +23,7 @@ import type { App } from '../../../state/context/appContext';
 import { useMainApp } from '../../../state/context/currentMode';
 import type { SearchStatus } from './searchStore';
 import { cancelSearch, getSearchedScenario, searchStore, startSearch } from './searchStore';
+import { useGuide } from '../../../state/context/appContext';
 import './breakItDialog.css';
 
 export { searchWithBug } from './searchStore';
@@ -35,7 +36,7 @@ const LONGER_FACTOR = 10;
 export function BreakItDialog(): ReactNode {
   const { t } = useTranslation();
   const app = useMainApp();
-  const isLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
+  const isLesson = useGuide(({ ownsRun }) => ownsRun);
   const bug = useStore(searchStore, (state) => state.bug);
   const [target, setTarget] = useState<SearchTarget | Error | null>(null);
   useEffect(() => {

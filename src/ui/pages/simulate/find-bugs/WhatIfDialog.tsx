@@ -18,6 +18,7 @@ import {
   compareWithCorrectAlgorithm,
   reopenWithBug,
 } from '../../../features/counterexample/bugActions';
+import { useGuide } from '../../../state/context/appContext';
 import './whatIfDialog.css';
 
 registerUiTranslations(whatIfTexts);
@@ -30,7 +31,7 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
   const { t } = useTranslation();
   const app = useMainApp();
   useStore(app.stores.player, (state) => state.opened);
-  const isLesson = useStore(app.stores.lesson, ({ active }) => active !== null);
+  const isLesson = useGuide(({ ownsRun }) => ownsRun);
   if (isLesson) return <p>{t('whatIf.inLesson')}</p>;
   const { id } = app.session.algorithm;
   const name = getAlgorithmName(app.session.scenario);

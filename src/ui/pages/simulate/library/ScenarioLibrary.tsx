@@ -62,7 +62,7 @@ function useFilteredItems(items: readonly LibraryCardItem[], filter: Filter, ope
 export function ScenarioLibrary(): ReactNode {
   const { t } = useTranslation();
   const { session, router } = useApp();
-  const isEditing = useStore(router.apps.simulate.stores.lesson, ({ writing }) => writing);
+  const isEditing = useStore(router.apps.simulate.guide, (guide) => guide.collectsScenes);
   const openOwner = session.scenario.workload?.kind ?? getEntryOf(session.scenario).id;
   const [filter, setFilter] = useState(NO_FILTER);
   const items = useLibraryItems(isEditing);

@@ -15,16 +15,18 @@ import { pageStore } from '../../../state/stores/globalUiStore';
 import { showNotice } from '../../../state/stores/noticeStore';
 import type { GradedClass, WorkItem } from './gradedClass';
 import { getStudentLabel } from './GradesTable';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 /** Opens a student's run, with a notice that leads back to the table. */
 async function openRun(
-  { runAccess, modes, stores }: App,
+  app: App,
   { run, runNote }: WorkItem & { readonly run: string },
   by: string,
   program?: string,
 ): Promise<void> {
+  const { runAccess, modes } = app;
   // The lesson editor would take the place of the code and the notice.
-  stores.lesson.setState({ writing: false });
+  getLessonStore(app).setState({ writing: false });
   // The lecturer has already run it by grading it.
   if (program !== undefined) approveProgram(program);
   await (run.startsWith('#') ? runAccess.openLink(run) : runAccess.openFile(run));

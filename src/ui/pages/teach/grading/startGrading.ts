@@ -14,8 +14,6 @@ import { requireValue } from '../../../lib/labels/formatProblems';
 import type { GradingRequest } from '../../../state/actions/openGradingPage';
 import { gradingRequestStore } from '../../../state/actions/openGradingPage';
 import { builtInLessons } from '../../../state/catalog/lessons.precomputed';
-import { getLessonAsWritten } from '../../../state/stores/lessonStore';
-import { isKeyWithheld } from '../../../state/stores/ownHomework';
 import { loadLastActivity } from './gradingStorage';
 import {
   chooseActivity,
@@ -52,9 +50,8 @@ async function restoreLastActivity(): Promise<void> {
   if (activity && isUntouched()) await chooseActivity(activity);
 }
 
-async function fulfill({ wasOpen, lesson, submission }: GradingRequest): Promise<void> {
-  const chosen = lesson ?? (wasOpen && !isKeyWithheld(wasOpen) && getLessonAsWritten(wasOpen));
-  await (chosen ? chooseActivity(toLessonActivity(chosen)) : restoreLastActivity());
+async function fulfill({ lesson, submission }: GradingRequest): Promise<void> {
+  await (lesson ? chooseActivity(toLessonActivity(lesson)) : restoreLastActivity());
   if (submission === undefined) return;
   const { activity } = gradingStore.getState();
   if (

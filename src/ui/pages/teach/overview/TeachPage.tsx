@@ -18,6 +18,7 @@ import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
 import { OwnMaterial } from './OwnMaterial';
 import { withLessonEditor } from './withLessonEditor';
 import { pageStore } from '../../../state/stores/globalUiStore';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 import './teach.css';
 
 registerUiTranslations(teachTexts);
@@ -102,12 +103,12 @@ function PlanCard({ cover, isLecture, eyebrow, title, lines, children }: PlanCar
 function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { modes, stores } = app.router.apps.learn;
+  const { modes } = app.router.apps.learn;
   const { id, title, lessons, minutes } = lecture;
   const material = { kind: 'lecture', id } as const;
   const present = async (): Promise<void> => {
     await modes.navigate(material);
-    if (stores.lesson.getState().active !== null) modes.togglePresentation(stores);
+    if (getLessonStore(app).getState().active !== null) modes.togglePresentation(app);
   };
   const openWithNotes = (): void => {
     // WebKit blocks a window that opens too long after the click, so nothing may load first.

@@ -14,6 +14,7 @@ import { QuizExportForm } from './QuizExportForm';
 import { WorksheetForm } from './WorksheetForm';
 import { requestedLessonStore } from '../../../state/actions/worksheetLauncher';
 import { failWithReadError, readLessonFile } from '../../../features/lesson/control/readLessonFile';
+import { getLessonStore } from '../../../state/stores/lessonStore';
 
 interface Props {
   readonly Form: ComponentType<{ readonly loaded: LoadedLesson }>;
@@ -25,10 +26,10 @@ function ExamDialog({ Form }: Props): ReactNode {
   const [requested] = useState(() => {
     const given = requestedLessonStore.getState();
     if (given !== null) return () => Promise.resolve(given);
-    const isPlaying = app.stores.lesson.getState().active !== null;
+    const isPlaying = getLessonStore(app).getState().active !== null;
     return isPlaying ? null : (editedLessonStore.getState()?.build ?? null);
   });
-  const state = app.stores.lesson.getState();
+  const state = getLessonStore(app).getState();
   const open = state.active?.instance?.template ?? state.active?.loaded;
   // Students get homework as a link, and the answers should not be one menu item away.
   const isHandedOut = state.active !== null && isKeyWithheld(state.active);

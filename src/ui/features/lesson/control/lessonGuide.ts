@@ -1,0 +1,46 @@
+/** The guide of a lesson's scene, which is also that of practice and homework. */
+import { chooseLessonNodeLayout } from '../../../../drawing/layout/chooseLessonNodeLayout';
+import type { Guide, GuideLayer } from '../../../state/context/appContext';
+import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { getLessonAsWritten, isAwaitingAnswer } from '../../../state/stores/lessonStore';
+import { isKeyWithheld } from '../../../state/stores/ownHomework';
+import { isHomework } from './sceneDisplayRules';
+
+export const createLessonGuide =
+  (active: ActiveLesson): GuideLayer =>
+  (below): Guide => {
+    const { loaded, at, phase, run, response, isNarrated } = active;
+    const scene = loaded.lesson.scenes[at];
+    const isAsking = isAwaitingAnswer(active);
+    // A caption would give away the answer, or compete with a narrated scene's text.
+    const isSilent = isNarrated === true || isAsking;
+    const hasTask = scene?.task !== undefined;
+    return {
+      ...below,
+      audience: 'student',
+      getCaption: () => (isSilent ? { text: '' } : undefined),
+      narration: isNarrated ? scene?.say : undefined,
+      place: { name: loaded.lesson.title, number: at + 1, title: scene?.title },
+      ...(run && response && { answered: { run, response } }),
+      findGradableLesson: () => (isKeyWithheld(active) ? undefined : getLessonAsWritten(active)),
+      isAsking,
+      isSilent,
+      // A scene is expected to end, and the warning could solve a task that is still untried.
+      hidesStuckWarning: !hasTask || phase === 'opens' || phase === 'stands',
+      hidesDeviations: true,
+      ownsRun: true,
+      isOpening: phase === 'opens',
+      start: run?.from,
+      end: active.end,
+      restoreLimit: (scenario) => {
+        if (run === null) return below.restoreLimit(scenario);
+        const { untilMs: _scene, ...endless } = scenario;
+        const { untilMs } = run.scene.scenario;
+        return { ...endless, ...(untilMs !== undefined && { untilMs }) };
+      },
+      canBranch: below.canBranch && !isHomework(active) && phase !== 'opens',
+      // The result of an attempt shows without pressing Play.
+      ...(hasTask && phase !== 'seen' && { afterFault: 'play' }),
+      chooseLayout: chooseLessonNodeLayout,
+    };
+  };

@@ -1,0 +1,30 @@
+/** The guide of a presentation. It wraps the guide of the run or the lesson that is presented. */
+import type { GuideLayer } from '../../state/context/appContext';
+import { presentationStore } from '../../state/stores/presentationStore';
+import { undoRewind } from './lecturePlace';
+import { advancePresentation, stepPresentationBack } from './presentationNavigation';
+import { getHeldStatus, readPresentedCaption } from './presentedRun';
+
+export const presentationGuide: GuideLayer = (below) => ({
+  ...below,
+  audience: 'class',
+  getCaption: (app) => below.getCaption(app) ?? readPresentedCaption(app),
+  getLastShownUs: ({ playhead }) => playhead.us,
+  getHeldStatus,
+  next: (app) => void advancePresentation(app),
+  back: stepPresentationBack,
+  escape: (app) => {
+    const { view, time } = app.stores;
+    const hasLoop = time.getState().loop !== time.getInitialState().loop;
+    if (hasLoop || view.getState().panel !== null) below.escape(app);
+    else app.modes.togglePresentation(app);
+  },
+  // The class predicts what a fault will cause.
+  afterFault: 'pause',
+  onReturn: undoRewind,
+  isProjected: true,
+  chooseLayout: undefined,
+});
+
+export const setPresenting = (isOn: boolean): void =>
+  presentationStore.setState({ guide: isOn ? presentationGuide : null, dark: false });

@@ -1,0 +1,27 @@
+/** The guide of Quiz me. It wraps the guide of the run or the presentation that the quiz is about. */
+import type { App, GuideLayer } from '../../state/context/appContext';
+import { closeQuiz } from '../../state/stores/quizStore';
+import { describeBefore, describeRule } from './describeQuestion';
+import type { Quiz, QuizView } from './quiz';
+
+/** The ordinary caption could give the answer away. Returns null where it cannot. */
+function getCaption({ session }: App, view: QuizView): string | null {
+  if (view.phase === 'asking') return describeBefore(view.question);
+  if (view.phase === 'answered') return describeRule(session, view.question);
+  return view.phase === 'moving' ? '' : null;
+}
+
+export function createQuizGuide(quiz: Quiz, view: QuizView): GuideLayer {
+  const text = getCaption(quiz.app, view);
+  return (below) => ({
+    ...below,
+    getCaption: text === null ? below.getCaption : () => ({ text }),
+    // The answer can be at the instant of its question.
+    getLastShownUs: ({ playhead }) => playhead.us - 1,
+    next: quiz.advance,
+    back: quiz.goBack,
+    escape: closeQuiz,
+    coversInspector: true,
+    pointedMessage: view.phase === 'asking' ? view.question.step.event.message : null,
+  });
+}

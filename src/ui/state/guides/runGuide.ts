@@ -1,0 +1,31 @@
+/** The guide of a run that nothing else leads through. Every other guide wraps it. */
+import type { Guide } from '../context/appContext';
+import { clearPlaybackLoop } from '../stores/timeNavigationStore';
+
+export const runGuide: Guide = {
+  audience: 'user',
+  getCaption: () => undefined,
+  isAsking: false,
+  isSilent: false,
+  hidesStuckWarning: false,
+  hidesDeviations: false,
+  getLastShownUs: () => Infinity,
+  getHeldStatus: () => undefined,
+  ownsRun: false,
+  isOpening: false,
+  // A question at time 0 leaves its run behind, and no link may end at time 0.
+  restoreLimit: (scenario) => {
+    const { untilMs, ...endless } = scenario;
+    return untilMs === 0 ? endless : scenario;
+  },
+  next: ({ controls }) => controls.skipForward(),
+  back: ({ controls }) => controls.skipBack(),
+  escape: ({ stores }) => {
+    if (!clearPlaybackLoop(stores.time)) stores.view.setState({ panel: null });
+  },
+  canBranch: true,
+  isProjected: false,
+  hasPanel: false,
+  coversInspector: false,
+  collectsScenes: false,
+};

@@ -1,0 +1,118 @@
+/**
+ * The guide answers for the run on the screen: what it says, what it holds back, where it ends, and
+ * what Next, Back and a fault do. Shared code asks the guide, and not which feature is running.
+ */
+import type { NodeLayoutChooser } from '../../../drawing/layout/nodeLayout';
+import type { Micros } from '../../../engine/protocol';
+import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lessons';
+import type { ClusterStatus } from '../../../measure/clusterStatus';
+import type { Scenario } from '../../../scenario/types';
+import type { Playhead, RunView } from '../../../session/types';
+
+/** Who is watching: a user exploring a run, a student in a lesson, or a class. */
+export type Audience = 'user' | 'student' | 'class';
+
+export interface GuidedCaption {
+  readonly text: string;
+  /** A question to the class, on a line of its own. */
+  readonly prompt?: string | undefined;
+}
+
+/** What the run says. */
+interface Voice<App> {
+  readonly audience: Audience;
+  /** Returns undefined where the ordinary caption applies. */
+  readonly getCaption: (app: App) => GuidedCaption | undefined;
+  /** The text that the guide shows in place of captions. */
+  readonly narration?: string | undefined;
+  /** Names the guide's material, and the user's place in it. */
+  readonly place?: {
+    readonly name: string;
+    readonly number: number;
+    readonly title: string | undefined;
+  };
+  /** The question about this run that the user has answered. */
+  readonly answered?: { readonly run: SceneDryRun; readonly response: QuestionResponse };
+  /** Returns the material, if the user may see its answers. */
+  readonly findGradableLesson?: () => LoadedLesson | undefined;
+}
+
+/** What would give an answer away. */
+interface Secrets<App> {
+  /** True while the run waits for an answer, and cannot play. */
+  readonly isAsking: boolean;
+  /** Nothing explains the run, and playback does not wait for reading. */
+  readonly isSilent: boolean;
+  readonly hidesStuckWarning: boolean;
+  /** Hides the notices that say where the model differs from the real system. */
+  readonly hidesDeviations: boolean;
+  /** Later steps and markers are hidden, even if they have been played. */
+  readonly getLastShownUs: (run: RunView) => Micros;
+  /** While the effect of a fault is being predicted, returns the status from before the fault. */
+  readonly getHeldStatus: (app: App) => ClusterStatus | undefined;
+}
+
+/** The part of the run that the user can reach. */
+interface TimeLimit {
+  /** True if the guide chooses the run, explains it and ends it. The user cannot replace it or undo its opening. */
+  readonly ownsRun: boolean;
+  /** True while the guide is about to replace the run. */
+  readonly isOpening: boolean;
+  /** The run cannot be changed before this position. */
+  readonly start?: Playhead | null | undefined;
+  /** Later events are not shown, even if they have the same timestamp. */
+  readonly end?: Playhead | null;
+  /** Returns the scenario with its own time limit, in place of the guide's. */
+  readonly restoreLimit: (scenario: Scenario) => Scenario;
+}
+
+interface Controls<App> {
+  /** What a remote's keys do. */
+  readonly next: (app: App) => void;
+  readonly back: (app: App) => void;
+  /** What Esc does once no menu is open and nothing is selected. */
+  readonly escape: (app: App) => void;
+}
+
+interface Faults {
+  /** False in graded work, and while the run is about to be replaced. */
+  readonly canBranch: boolean;
+  /** By default, a fault leaves playback as it is. */
+  readonly afterFault?: 'play' | 'pause';
+  /** Called on the way back from a branch. */
+  readonly onReturn?: () => void;
+}
+
+/** What the guide needs of the page. */
+interface Appearance {
+  /** Everything is enlarged for a room. */
+  readonly isProjected: boolean;
+  /** True if the guide takes the panel beside the cluster view, or is about to. */
+  readonly hasPanel: boolean;
+  /** True if the guide's panel covers the inspector until `escape` closes it. */
+  readonly coversInspector: boolean;
+  /** True if the runs that the user opens are candidates for a lesson's scenes. */
+  readonly collectsScenes: boolean;
+  readonly chooseLayout?: NodeLayoutChooser | undefined;
+  /** The message that the open question is about. */
+  readonly pointedMessage?: number | null;
+}
+
+/** `App` is a parameter because it holds the guide. In a comparison, it may be one cluster or all. */
+export type GuideOf<App> = Voice<App> &
+  Secrets<App> &
+  TimeLimit &
+  Controls<App> &
+  Faults &
+  Appearance;
+
+/** A function that wraps a guide, as a store holds it. The stores know no `App`. */
+export type StoredGuideLayer = (below: never) => GuideOf<never>;
+
+/** The part of the guide that the player reads. */
+export interface GuideReader {
+  readonly getState: () => Pick<
+    GuideOf<never>,
+    'audience' | 'answered' | 'isAsking' | 'isSilent' | 'ownsRun' | 'isOpening' | 'afterFault'
+  >;
+}

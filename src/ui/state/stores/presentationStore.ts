@@ -1,0 +1,19 @@
+/** The state of presentation mode, which loads lazily and lasts from page to page. */
+import { createStore } from 'zustand/vanilla';
+import type { StoredGuideLayer } from './guideTypes';
+
+interface PresentationState {
+  /** Null outside presentation mode. */
+  readonly guide: StoredGuideLayer | null;
+  /** True while the presenter has blanked the screen. */
+  readonly dark: boolean;
+}
+
+export const presentationStore = createStore<PresentationState>(() => ({
+  guide: null,
+  dark: false,
+}));
+
+export const isPresenting = (): boolean => presentationStore.getState().guide !== null;
+
+export const stopPresenting = (): void => presentationStore.setState({ guide: null, dark: false });
