@@ -18,7 +18,7 @@ import { getLoadedProperties } from '../properties/registry';
 import { ElectionHistory } from '../measure/electionHistory';
 import type { PropertyResult, Property } from '../properties/types';
 import { buildRunSpec, buildCommandSpecs } from '../scenario/buildRunSpec';
-import { getScenarioTimeShiftUs } from '../scenario/editing/commandTimeShift';
+import { getScenarioTimeShiftUs, getRunEndUs } from '../scenario/editing/commandTimeShift';
 import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import type { ShareLinkContent, Scenario } from '../scenario/types';
 import {
@@ -43,6 +43,7 @@ import type {
   Session,
   TraceView,
 } from './types';
+import { MAX_TIME_MS } from '../scenario/limits';
 
 const MAX_UNDO_STEPS = 100;
 
@@ -281,23 +282,42 @@ class SessionImpl implements Session {
     this.moveHead(this.recorder.trace.countAt(targetUs), targetUs);
   }
 
-  act(action: CommandAction): UserActionResult {
+  act(action: CommandAction, roomUs = 0): UserActionResult {
     const { event, us } = this.head;
     const { kernel } = this.viewer;
     const before = this.version();
-    const { kept, dropped } = splitCommandsAtEvent(this.commands, event);
-    const command = createManualCommand(action, us, kernel.us === us ? kernel.instantCount : 0);
-    this.fork(event, us, [...kept, command]);
+    const { kept, dropped: later } = splitCommandsAtEvent(this.commands, event);
+    // A branch turns failure detection on before its first fault, so an earlier fault takes it along.
+    const dropped = later.filter(({ command }) => command.do !== 'detect');
+    const keepsDetection = dropped.length < later.length && action.do !== 'detect';
+    const actions: CommandAction[] = keepsDetection ? [{ do: 'detect' }, action] : [action];
+    const after = kernel.us === us ? kernel.instantCount : 0;
+    const added = actions.map((one, place) => createManualCommand(one, us, after + place));
+    const hasMovedLimit = roomUs > 0 && this.moveLimit(us + roomUs);
+    this.fork(event, us, [...kept, ...added]);
     this.dropped = dropped.map((one) => one.command);
-    const index = kept.length;
+    const index = kept.length + added.length - 1;
     // Step forward until the user's command has been executed. Scripted commands at the same
     // position run first.
     while (this.commands[index]?.outcome === null && this.stepForward());
     // Simulate the rest of this timestamp, because the node accepts or refuses the request in a
     // separate event.
     if (action.do === 'request' || action.do === 'act') this.recorder.reach(us, Infinity);
-    this.remember({ kind: 'act', action }, before, event);
+    this.remember({ kind: 'act', action }, before, hasMovedLimit ? -1 : event);
     return { index, dropped };
+  }
+
+  /** Makes the run last at least until `us`, and recomputes it up to the playhead. Returns false if it already does. */
+  private moveLimit(us: Micros): boolean {
+    const { document, head } = this;
+    if (us <= (getRunEndUs(document) ?? Infinity)) return false;
+    const untilMs = Math.min(
+      MAX_TIME_MS,
+      Math.ceil((us - getScenarioTimeShiftUs(document)) / 1000),
+    );
+    this.start({ ...document, untilMs }, this.module, this.log.commands);
+    this.recorder.reach(head.us, Infinity);
+    return true;
   }
 
   amend(manualCommands: readonly Command[]): boolean {

@@ -116,9 +116,9 @@ export interface Session extends RunView {
   seekUs(us: Micros): void;
   /**
    * Executes a command at the playhead. Later manual commands are dropped, and scripted commands
-   * are kept.
+   * are kept. A time limit that leaves less than `roomUs` is moved, in the same undo step.
    */
-  act(action: CommandAction): UserActionResult;
+  act(action: CommandAction, roomUs?: Micros): UserActionResult;
   /**
    * The later manual commands that the last `act` dropped. Cleared by any other change to the run.
    */

@@ -87,7 +87,7 @@ export function createEmbeddedApp(
   applyTimeUnit(scenario);
   const stores = createRunStores();
   const mode: App['mode'] = createModeStore(session, stores);
-  const guide = createGuideStore({ mode, stores });
+  const guide = createGuideStore(mode);
   const frames = createFrameLoop(createBrowserFrameScheduler());
   applyScenarioViewSettings(stores, scenario.view);
   const player = createPlaybackDriver({

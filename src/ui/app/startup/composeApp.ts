@@ -30,7 +30,7 @@ import { seekToEndOfFirstElection } from '../../state/persistence/openRuns';
 import type { PageRouter } from '../router/createRouter';
 import { createRouter } from '../router/createRouter';
 import { replaceRun } from '../../state/actions/replaceRun';
-import { branchForCommand } from '../../state/actions/branchActions';
+import { branchForCommand, getRoomAfterCommand } from '../../state/actions/branchActions';
 import { launchQuiz } from '../../features/quiz/quizLauncher';
 import { createGuideStore } from '../../state/guides/guideStore';
 
@@ -51,7 +51,7 @@ function createPageApp(
   const stores = createRunStores();
   const isShown = (): boolean => getShownApp(app) === app;
   const mode: App['mode'] = createModeStore(session, stores, initialMode);
-  const guide = createGuideStore({ mode, stores });
+  const guide = createGuideStore(mode);
   const runAccess = createRunOpenSaveApi(() => app, loadComparison);
   const player = createPlaybackDriver({
     session,
@@ -76,6 +76,7 @@ function createPageApp(
       notifyOfScenarioEdit(before, after);
     },
     redirect: (command) => branchForCommand(app, command)?.[0]?.controls,
+    getRoomUs: (command) => getRoomAfterCommand(app, command),
     drawSeed: generateSeed,
     onRunRestored: () =>
       mode.send({ type: 'openRun', scenario: session.scenario, cause: 'revise' }),

@@ -1,4 +1,4 @@
-/** Tests when a fault starts a branch, and the ways out of one. */
+/** Tests branches, and the ways out of one. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import * as hosting from '../../lib/detectHosting';
 import { exploreScene, goToLessonScene } from '../../features/lesson/control/lessonController';
@@ -30,7 +30,6 @@ import {
   EXERCISE,
   HOMEWORK,
   LESSON,
-  RUN,
 } from '../testing/modeWalkMaterial';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
 import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
@@ -43,6 +42,7 @@ import * as search from '../../../fuzz/search/findCounterexample';
 import type { SearchResult } from '../../../fuzz/search/types';
 import { startSearch } from '../../pages/simulate/find-bugs/searchStore';
 import { getLessonStore } from '../../state/stores/lessonStore';
+import { setPresenting } from '../../features/present/presentationGuide';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
@@ -74,7 +74,6 @@ describe.each<[string, string, () => Promise<Tab>]>([
   ['an exercise', 'exercise', async () => openTab(await createRunLink(EXERCISE))],
   ['a counterexample', 'counterexample', async () => openTab(await createRunLink(COUNTEREXAMPLE))],
   ['the end of bully/cs425', 'exercise', () => openAtEnd('bully/cs425')],
-  ['the end of zookeeper/typical', 'scenario', () => openAtEnd('zookeeper/typical')],
 ])('a branch of %s', (_, origin, open) => {
   it('returns with Backspace, Undo, Page Up and the Back button of the browser', async () => {
     const tab = await open();
@@ -165,7 +164,7 @@ it('a shared branch is no exercise, and detects a fault before its own', async (
   const tab = await press(await openTab(location.hash), 'toStart');
   expect(tab.app.mode.getState().kind).toBe('run');
   partition(tab);
-  expect(listCommands(tab).slice(-2)).toEqual(['detect', 'partition']);
+  expect([isInBranch(tab), listCommands(tab).slice(-2)]).toEqual([false, ['detect', 'partition']]);
 });
 
 it('the Back button leads to a branch that an earlier fault replaced', async () => {
@@ -197,12 +196,6 @@ it.each([0, 1])('the lesson editor gets a branch with %i compared runs', async (
   expect([getLessonStore(tab.app).getState().writing, listHashes(tab)]).toEqual([true, hashes]);
 });
 
-it('a run with time left takes a fault itself', async () => {
-  const tab = await openTab(await createRunLink(RUN));
-  partition(tab);
-  expect([isInBranch(tab), tab.app.session.world.groups.length]).toEqual([false, 2]);
-});
-
 it('End does not look for the end of an exercise’s branch, which has none', async () => {
   const tab = await openAtEnd('bully/cs425');
   partitionAndPlayOn(tab, 1000);
@@ -215,7 +208,7 @@ it('a crash at the end of an exercise is detected', async () => {
   expect(app.session.world.leaderships).toMatchObject([{ node: '12' }]);
 });
 
-it('a program goes on past its time limit, and returns to Code', () =>
+it('a program goes on past its time limit, and a presented one returns to Code', () =>
   withProgramsAllowed(async () => {
     const tab = await openTab('#code');
     const program =
@@ -226,7 +219,11 @@ it('a program goes on past its time limit, and returns to Code', () =>
     const scenario = { v: 2, algorithm: 'custom', program, nodes: 3, untilMs: 50 } as const;
     await loadProperties(loaded.value);
     replaceRun(tab.app, { scenario, algorithm: loaded.value }, 'revise');
-    const before = describeShown(await press(tab, 'toEnd', 'toEnd'));
+    partition(await press(tab, 'toEnd', 'toEnd'));
+    expect(isInBranch(tab)).toBe(false);
+    expect(tab.app.session.scenario.untilMs).toBeGreaterThan(100);
+    const before = describeShown(await press(tab, 'undo'));
+    setPresenting(true);
     partitionAndPlayOn(tab, 100_000);
     expect(describeBranch(tab.app)?.backLabel).toBe('Back to code');
     expect(describeShown(await press(tab, 'leaveBranch'))).toEqual(before);

@@ -234,8 +234,8 @@ describe('the URL', () => {
 it('shows the title of homework, not of the previous run, while it asks for the ID', async () => {
   const { app } = await openTab(await createRunLink({ ...BULLY, name: 'Earlier run' }));
   const readTitles = () => {
-    const { session } = getShownApp(app);
-    return getPageTitles(session.scenario, getLessonStore(app).getState().active);
+    const shown = getShownApp(app);
+    return getPageTitles(shown.session.scenario, getLessonStore(shown).getState().active);
   };
   expect(readTitles()).toEqual({ heading: 'Earlier run', tab: 'Earlier run' });
   const template = await loadLesson();

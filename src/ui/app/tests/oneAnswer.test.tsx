@@ -72,7 +72,7 @@ beforeAll(() => {
 function createApp(session: Session): App {
   const stores = createRunStores();
   const mode: App['mode'] = createModeStore(session, stores);
-  return { session, stores, mode, guide: createGuideStore({ mode, stores }) } as App;
+  return { session, stores, mode, guide: createGuideStore(mode) } as App;
 }
 
 const render = (app: App, content: ReactNode): string =>

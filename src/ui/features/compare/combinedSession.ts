@@ -108,13 +108,17 @@ export class CombinedSession implements Session {
   }
 
   /** Applies the intent of an action on `run` to every run. If one cannot take it, applies nothing and returns null. */
-  applyToAll(run: Session, command: CommandAction): readonly UserActionResult[] | null {
+  applyToAll(
+    run: Session,
+    command: CommandAction,
+    roomUs?: Micros,
+  ): readonly UserActionResult[] | null {
     const intent = this.findIntent(run, command);
-    return intent && this.runs.map((one) => one.act(intent));
+    return intent && this.runs.map((one) => one.act(intent, roomUs));
   }
 
-  act(command: CommandAction): UserActionResult {
-    const result = this.applyToAll(this.first, command)?.[0];
+  act(command: CommandAction, roomUs?: Micros): UserActionResult {
+    const result = this.applyToAll(this.first, command, roomUs)?.[0];
     if (result === undefined) throw new Error(`Not every cluster supports ${command.do}`);
     return result;
   }

@@ -23,7 +23,11 @@ import type { CombinedSession } from './combinedSession';
 import { findTimeToReachAll, listClustersMissedBy } from './faultReach';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import { generateSeed } from '../../lib/randomSeed';
-import { branchForCommand } from '../../state/actions/branchActions';
+import {
+  branchForCommand,
+  canBranch,
+  getRoomAfterCommand,
+} from '../../state/actions/branchActions';
 import { COMMANDS } from '../../../engine/commands/commandTable';
 
 export interface ComparisonControlsDependencies {
@@ -32,7 +36,7 @@ export interface ComparisonControlsDependencies {
   readonly together: CombinedSession;
   /** Cluster names, in display order. */
   readonly names: readonly string[];
-  /** The time by which every cluster has had a leader. An earlier fault needs a branch. */
+  /** The time by which every cluster has had a leader. Graded work takes no earlier fault. */
   readonly ledUs: Micros;
   readonly player: PlaybackDriver;
   /** The UI stores of the first cluster, including the player store that all clusters share. */
@@ -84,7 +88,6 @@ export function createComparisonControls(
     command: CommandAction,
     then?: () => void,
   ): UserActionResult | null => {
-    const isEarly = together.playhead.us < ledUs;
     const intent = together.findIntent(run, command);
     const missed = intent === null ? [] : listClustersMissedBy(together.runs, intent);
     if (intent !== null && missed.length > 0) {
@@ -96,14 +99,14 @@ export function createComparisonControls(
       showNotice({ key: 'compare.wouldMiss', values, tone: 'info', way });
       return null;
     }
-    const branch = intent && branchForCommand(own, command, isEarly);
+    const branch = intent && branchForCommand(own, command);
     if (branch !== null) return branch[together.runs.indexOf(run)]!.controls.act(command, then);
-    if (isEarly) {
+    if (together.playhead.us < ledUs && !canBranch(own)) {
       const way = { key: 'compare.toLed', go: () => time.seekUs(ledUs) };
       showNotice({ key: 'compare.notLed', values: {}, tone: 'info', way });
       return null;
     }
-    const results = together.applyToAll(run, command);
+    const results = together.applyToAll(run, command, getRoomAfterCommand(own, command));
     if (results === null) {
       showNotice({ key: 'compare.unlike', values: {}, tone: 'info', way: null });
       return null;

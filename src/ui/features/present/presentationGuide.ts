@@ -19,6 +19,7 @@ export const presentationGuide: GuideLayer = (below) => ({
     if (hasLoop || view.getState().panel !== null) below.escape(app);
     else app.modes.togglePresentation(app);
   },
+  getFaultRule: (app) => (below.getFaultRule(app) === 'attempt' ? 'attempt' : 'offScript'),
   // The class predicts what a fault will cause.
   afterFault: 'pause',
   onReturn: undoRewind,

@@ -35,7 +35,7 @@ async function createTestApp(): Promise<App> {
   const session = createSession({ v: 2, algorithm: 'raft', nodes: 5 }, algorithm);
   const stores = createRunStores();
   const mode: App['mode'] = createModeStore(session, stores);
-  const guide = createGuideStore({ mode, stores });
+  const guide = createGuideStore(mode);
   const frames = createFrameLoop({
     request: () => 1,
     cancel: noop,

@@ -1,7 +1,6 @@
-/** Decides when a command leaves the script, and copies the run into the branch's `App` for it. */
+/** Applies the guide's rule for faults, and copies a run that goes off script into the branch's `App`. */
 import { choosesOrder } from '../../../engine/commands/commandTable';
-import type { CommandAction } from '../../../engine/protocol';
-import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
+import type { CommandAction, Micros } from '../../../engine/protocol';
 import type { RunBranch } from '../../../session/commands/branchRun';
 import { branchRun } from '../../../session/commands/branchRun';
 import { getDetectionUs } from '../../../session/detectionTime';
@@ -10,40 +9,30 @@ import { getActiveApp, getComparison, getShownApp } from '../context/currentMode
 import type { OpenCause } from '../modes/modeTransitions';
 import { selectNode } from '../stores/selectionStore';
 import { replaceRun } from './replaceRun';
-import { getLessonStore } from '../stores/lessonStore';
-import { isPresenting } from '../stores/presentationStore';
+import type { RunView } from '../../../session/types';
+import type { FaultRule } from '../stores/guideTypes';
 
 export const canBranch = ({ guide }: App): boolean => guide.getState().canBranch;
 
-/** True if the run has no room for a fault at the playhead. */
-function isOffScript({ session, stores, mode }: App): boolean {
-  const { scenario, playhead } = session;
+/** A branch is the user's own run from its first fault on. Graded work has no branches. */
+function getFaultRule(app: App): FaultRule {
+  const { session, stores, guide } = app;
+  if (!canBranch(app)) return 'attempt';
   const branch = stores.branch.getState();
-  if (branch !== null) return playhead.event < (branch.start?.event ?? Infinity);
-  const leftUs = (getRunEndUs(scenario) ?? Infinity) - playhead.us;
-  if (leftUs <= 0) return true;
-  const { active, writing } = getLessonStore({ mode }).getState();
-  if (active !== null)
-    return active.phase === 'seen' || active.loaded.lesson.scenes[active.at]?.task === undefined;
-  // Acting earlier in a branch that was opened from its link would drop this command.
-  const detect = session.commands.find(
-    (one) => one.command.do === 'detect' && one.origin === 'hand',
-  );
-  if (detect && playhead.event <= (detect.outcome?.event ?? Infinity)) return true;
-  const { kind } = mode.getState();
-  // An author's faults become part of the scene, and a programmer's are repeated with the next code.
-  if (writing || kind === 'program' || scenario.branch !== undefined) return false;
-  // While exploring, the user edits the faults that both versions of the algorithm get.
-  if (kind === 'counterexample') return stores.view.getState().panel === 'violation';
-  if (isPresenting()) return true;
-  // An exercise in milliseconds has a stop time and the delay of each link.
-  const isFixed = scenario.network?.links !== undefined;
-  return (
-    scenario.timing === 'textbook' ||
-    // A failover takes a detection and an election.
-    leftUs < (isFixed ? Infinity : 2 * getDetectionUs(session))
-  );
+  if (branch === null) return guide.getState().getFaultRule(app);
+  return session.playhead.event < (branch.start?.event ?? Infinity) ? 'offScript' : 'ownRun';
 }
+
+/** Returns the time that the run must have left after the command, or 0 if its time limit stays. */
+export function getRoomAfterCommand(app: App, command: CommandAction): Micros {
+  if (choosesOrder(command) || getFaultRule(app) !== 'ownRun') return 0;
+  const lastsUs = command.do === 'pause' ? 1000 * (command.forMs ?? 0) : 0;
+  return lastsUs + Math.max(...listClusters(app).map(({ session }) => getFailoverUs(session)));
+}
+
+/** A generous estimate: an election may need several attempts, or several trips around a ring. */
+const getFailoverUs = (run: RunView): Micros =>
+  5 * (getDetectionUs(run) + run.world.ids.length * run.delayUs.max);
 
 /** Shows the run that `derive` makes of each cluster, and returns the clusters' new `App`s. */
 function openBranch(from: App, derive: (cluster: App) => RunBranch): readonly App[] {
@@ -83,18 +72,11 @@ export function openSceneAsBranch(app: App): void {
 const listClusters = (app: App): readonly App[] =>
   getComparison(app)?.sides.map((side) => side.app) ?? [app];
 
-/**
- * Starts a branch if the command needs one, and returns the clusters to act on instead.
- * `isRefused` is true if `app` cannot take the command for a reason of its own.
- */
-export function branchForCommand(
-  app: App,
-  command: CommandAction,
-  isRefused = false,
-): readonly App[] | null {
+/** Starts a branch if the command goes off script, and returns the clusters to act on instead. */
+export function branchForCommand(app: App, command: CommandAction): readonly App[] | null {
   // Choosing the order of events is not a fault.
-  if (choosesOrder(command) || app !== getShownApp(app)) return null;
-  if (!canBranch(app) || !(isRefused || isOffScript(app))) return null;
+  if (choosesOrder(command) || app !== getShownApp(app) || getFaultRule(app) !== 'offScript')
+    return null;
   return openBranch(app, ({ session }) => branchRun(session));
 }
 

@@ -6,19 +6,21 @@ import { getLessonStore, isLessonPanelOpen } from '../stores/lessonStore';
 import { presentationStore } from '../stores/presentationStore';
 import { quizStore } from '../stores/quizStore';
 import { runGuide } from './runGuide';
+import { counterexampleGuide, editorGuide } from './modeGuides';
+import { getModePage } from '../modes/modeTransitions';
 
 const wrap = (below: Guide, layer?: StoredGuideLayer | null): Guide =>
   layer ? (layer(below as never) as Guide) : below;
 
 /** The guide is derived when it is read, so it is current in any store's listener. */
-export function createGuideStore(app: Pick<App, 'mode' | 'stores'>): App['guide'] {
-  const lessonStore = getLessonStore(app);
+export function createGuideStore(mode: App['mode']): App['guide'] {
+  const lessonStore = getLessonStore({ mode });
   let inputs: readonly unknown[] = [];
   let guide = runGuide;
   const getState = (): Guide => {
     const lesson = lessonStore.getState();
     const pageWide = [presentationStore.getState().guide, quizStore.getState()?.guide];
-    const now = [lesson, ...pageWide, isScormPackage];
+    const now = [mode.getState(), lesson, ...pageWide, isScormPackage];
     if (now.every((input, at) => input === inputs[at])) return guide;
     inputs = now;
     const base: Guide = {
@@ -27,7 +29,13 @@ export function createGuideStore(app: Pick<App, 'mode' | 'stores'>): App['guide'
       hasPanel: isLessonPanelOpen(lesson),
       collectsScenes: lesson.writing,
     };
-    return (guide = [lesson.active?.createGuide(lesson.active), ...pageWide].reduce(wrap, base));
+    const layers = [
+      mode.getState().kind === 'counterexample' ? counterexampleGuide : null,
+      lesson.writing || getModePage(mode.getState()) === 'code' ? editorGuide : null,
+      lesson.active?.createGuide(lesson.active),
+      ...pageWide,
+    ];
+    return (guide = layers.reduce(wrap, base));
   };
   return {
     getState,
@@ -39,7 +47,7 @@ export function createGuideStore(app: Pick<App, 'mode' | 'stores'>): App['guide'
         seen = getState();
         if (seen !== before) listener(seen, before);
       };
-      const sources = [lessonStore, presentationStore, quizStore];
+      const sources = [mode, lessonStore, presentationStore, quizStore];
       const stops = sources.map((store) => store.subscribe(notify));
       return () => {
         for (const stop of stops) stop();

@@ -1,6 +1,14 @@
 /** The guide of a run that nothing else leads through. Every other guide wraps it. */
 import type { Guide } from '../context/appContext';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
+import type { Scenario } from '../../../scenario/types';
+import { hasExplicitTiming } from '../../../session/exercises/exerciseTime';
+
+/** An exercise in milliseconds has a stop time and the delay of each link. */
+const isExercise = (scenario: Scenario): boolean =>
+  scenario.branch === undefined &&
+  (scenario.timing === 'textbook' ||
+    hasExplicitTiming({ ...scenario, network: { links: scenario.network?.links ?? {} } }));
 
 export const runGuide: Guide = {
   audience: 'user',
@@ -23,6 +31,7 @@ export const runGuide: Guide = {
   escape: ({ stores }) => {
     if (!clearPlaybackLoop(stores.time)) stores.view.setState({ panel: null });
   },
+  getFaultRule: ({ session }) => (isExercise(session.scenario) ? 'offScript' : 'ownRun'),
   canBranch: true,
   isProjected: false,
   hasPanel: false,

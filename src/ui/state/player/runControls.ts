@@ -105,6 +105,8 @@ export interface RunControlsDependencies {
   readonly edit: (change: ScenarioEdit) => Promise<void>;
   /** Returns the controls that take the command instead, if it starts a branch. */
   readonly redirect?: (command: CommandAction) => RunControls | undefined;
+  /** Returns the time that the run must have left after the command. */
+  readonly getRoomUs?: (command: CommandAction) => Micros;
   /** Returns a random seed. */
   readonly drawSeed: () => string;
   /** Called when undo or redo has brought back another scenario. */
@@ -147,7 +149,7 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
   const runCommand = (command: CommandAction, then?: () => void): UserActionResult | null => {
     const branch = ports.redirect?.(command);
     if (branch !== undefined) return branch.act(command, then);
-    const acted = session.act(command);
+    const acted = session.act(command, ports.getRoomUs?.(command));
     undoManager.recordRunChange();
     const { afterFault } = guide.getState();
     if (afterFault === 'pause') stores.player.setState({ playing: false });

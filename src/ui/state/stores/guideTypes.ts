@@ -12,6 +12,12 @@ import type { Playhead, RunView } from '../../../session/types';
 /** Who is watching: a user exploring a run, a student in a lesson, or a class. */
 export type Audience = 'user' | 'student' | 'class';
 
+/**
+ * `offScript`: the fault starts a branch. `ownRun`: it becomes part of the run, whose time limit
+ * moves out of the way. `attempt`: it becomes part of a task or of graded work, within its limit.
+ */
+export type FaultRule = 'offScript' | 'ownRun' | 'attempt';
+
 export interface GuidedCaption {
   readonly text: string;
   /** A question to the class, on a line of its own. */
@@ -74,7 +80,8 @@ interface Controls<App> {
   readonly escape: (app: App) => void;
 }
 
-interface Faults {
+interface Faults<App> {
+  readonly getFaultRule: (app: App) => FaultRule;
   /** False in graded work, and while the run is about to be replaced. */
   readonly canBranch: boolean;
   /** By default, a fault leaves playback as it is. */
@@ -103,7 +110,7 @@ export type GuideOf<App> = Voice<App> &
   Secrets<App> &
   TimeLimit &
   Controls<App> &
-  Faults &
+  Faults<App> &
   Appearance;
 
 /** A function that wraps a guide, as a store holds it. The stores know no `App`. */

@@ -5,6 +5,7 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { getLessonAsWritten, isAwaitingAnswer } from '../../../state/stores/lessonStore';
 import { isKeyWithheld } from '../../../state/stores/ownHomework';
 import { isHomework } from './sceneDisplayRules';
+import { getRunEndUs } from '../../../../scenario/editing/commandTimeShift';
 
 export const createLessonGuide =
   (active: ActiveLesson): GuideLayer =>
@@ -15,6 +16,7 @@ export const createLessonGuide =
     // A caption would give away the answer, or compete with a narrated scene's text.
     const isSilent = isNarrated === true || isAsking;
     const hasTask = scene?.task !== undefined;
+    const isSolving = hasTask && phase !== 'seen';
     return {
       ...below,
       audience: 'student',
@@ -38,9 +40,13 @@ export const createLessonGuide =
         const { untilMs } = run.scene.scenario;
         return { ...endless, ...(untilMs !== undefined && { untilMs }) };
       },
+      getFaultRule: ({ session }) => {
+        const hasTimeLeft = session.playhead.us < (getRunEndUs(session.scenario) ?? Infinity);
+        return isSolving && hasTimeLeft ? 'attempt' : 'offScript';
+      },
       canBranch: below.canBranch && !isHomework(active) && phase !== 'opens',
       // The result of an attempt shows without pressing Play.
-      ...(hasTask && phase !== 'seen' && { afterFault: 'play' }),
+      ...(isSolving && { afterFault: 'play' }),
       chooseLayout: chooseLessonNodeLayout,
     };
   };

@@ -10,6 +10,7 @@ import { openScenarioDocument } from '../../../../session/testing/runScenarioDoc
 import type { App } from '../../../state/context/appContext';
 import { AppContext } from '../../../state/context/appContext';
 import { createRunStores } from '../../../state/stores/createRunStores';
+import { runGuide } from '../../../state/guides/runGuide';
 
 initTranslations(initialPageTexts, narrationTexts);
 const { WhatIfDialog } = await import('./WhatIfDialog');
@@ -23,7 +24,12 @@ it.each([
     nodes: 5,
     params: { clients },
   });
-  const app = { session, stores: createRunStores(), mode: createStore(() => ({})) };
+  const app = {
+    session,
+    stores: createRunStores(),
+    mode: createStore(() => ({})),
+    guide: createStore(() => runGuide),
+  };
   const markup = renderToStaticMarkup(
     <AppContext value={app as unknown as App}>
       <WhatIfDialog onFindCounterexample={() => {}} />

@@ -18,7 +18,6 @@ import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
 import { OwnMaterial } from './OwnMaterial';
 import { withLessonEditor } from './withLessonEditor';
 import { pageStore } from '../../../state/stores/globalUiStore';
-import { getLessonStore } from '../../../state/stores/lessonStore';
 import './teach.css';
 
 registerUiTranslations(teachTexts);
@@ -103,12 +102,13 @@ function PlanCard({ cover, isLecture, eyebrow, title, lines, children }: PlanCar
 function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { modes } = app.router.apps.learn;
+  const { learn } = app.router.apps;
+  const { modes } = learn;
   const { id, title, lessons, minutes } = lecture;
   const material = { kind: 'lecture', id } as const;
   const present = async (): Promise<void> => {
     await modes.navigate(material);
-    if (getLessonStore(app).getState().active !== null) modes.togglePresentation(app);
+    if (learn.guide.getState().ownsRun) modes.togglePresentation(learn);
   };
   const openWithNotes = (): void => {
     // WebKit blocks a window that opens too long after the click, so nothing may load first.
