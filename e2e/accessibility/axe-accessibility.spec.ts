@@ -11,7 +11,7 @@ import { ErrorPage } from '../support/errorPageObject';
 import { ExerciseForm } from '../support/exercisePageObjects';
 import { CLUSTER_VIEW_FAULT, PAGE_FAULT } from '../support/failingSections';
 import {
-  ActionHistory,
+  FaultEditor,
   MessageCard,
   NetworkDialog,
   PendingEvents,
@@ -121,9 +121,8 @@ test('the panels, toolbars and menus have no violations', FULL, async ({ page })
   await expect(pending).toContainText('overdue');
   await expectNoAxeViolations(page, 'pending events');
   await page.keyboard.press('d');
-  await expect(new FirstScreen(conclave).panelHeading('Your actions')).toBeVisible();
-  await expect(new ActionHistory(conclave).actions.first()).toBeVisible();
-  await expectNoAxeViolations(page, 'action history');
+  await expect(new FaultEditor(conclave).time).toBeVisible();
+  await expectNoAxeViolations(page, 'fault editor');
 });
 
 test('the dialogs and the embedded view have no violations', FULL, async ({ page }) => {

@@ -11,6 +11,7 @@ import { ClusterView, PartitionControls } from '../support/clusterViewPageObject
 import type { ConclavePage } from '../support/conclavePageObject';
 import { MessageCard, PendingEvents } from '../support/faultsPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
+import { FaultEditor } from '../support/faultsPageObject';
 import { FirstScreen, getDialogHeading } from '../support/firstScreenPageObject';
 import { waitForPaint } from '../support/geometry';
 import { clearFocus } from '../support/keyboardFocus';
@@ -271,11 +272,13 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     await clearFocus(page);
   },
   done: async (conclave, page) => {
-    const title = new FirstScreen(conclave).panelHeading('Your actions');
+    const { card } = new FaultEditor(conclave);
     await press(page, 'd');
-    await expect(title).toBeVisible();
+    await expect(card).toBeVisible();
     await press(page, 'd');
-    await expect(title).toHaveCount(0);
+    await expect(card).toHaveCount(0);
+    await press(page, 'Shift+S');
+    await clearFocus(page);
   },
   palette: checkOpensDialog('ControlOrMeta+k', 'Search'),
   share: checkOpensDialog('s', 'Share this run'),

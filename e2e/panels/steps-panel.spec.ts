@@ -4,7 +4,7 @@ import { dropFile } from '../support/dropFile';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { getBottom, getBox, getPageOverflow } from '../support/geometry';
 import { LessonPage } from '../support/lessonPageObject';
-import { openRaftRun, openRun, RAFT_FAILOVER } from '../support/openRun';
+import { openRun, RAFT_FAILOVER } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
 import { createShareLink, findFirstMatchingMoment } from '../support/runMomentShareLinks';
@@ -97,21 +97,6 @@ test('a past message can be dropped from its arrow, and Undo restores the run', 
   await expect(steps.laterRows.filter({ hasText: ELECTED })).toHaveCount(1);
   await steps.list.press('End');
   await conclave.expectLeader(leader);
-});
-
-test('the user’s own fault can be rescheduled and removed in its row', async ({ page }) => {
-  const conclave = await openRaftRun(page, 'rest');
-  const steps = await new StepsPage(conclave).open();
-  await page.keyboard.press('c');
-  await conclave.pause();
-  await steps.button(/^Reschedule: /).click();
-  const ms = Math.floor(await conclave.ms()) - 20;
-  await steps.body.getByRole('textbox').fill(String(ms));
-  await page.keyboard.press('Enter');
-  await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'crash', atMs: ms }]);
-  await steps.button(/^Remove/).click();
-  await expect(steps.row('n3 crashes')).toHaveCount(0);
-  await expect.poll(() => conclave.getUserCommands()).toEqual([]);
 });
 
 test(

@@ -81,9 +81,9 @@ test('Code shows only a program’s run, answers shortcuts, and hands the run to
   await editor.open();
   await expect(editor.runPane).toContainText('Press Run');
   await expect(conclave.stage).toHaveCount(0);
-  await modes.runCommand('Your actions');
+  await modes.runCommand('Edit faults');
   await conclave.expectPage('Simulate');
-  await expect(conclave.details).toContainText('Your actions');
+  await expect(conclave.details).toContainText('Schedule a new fault');
   await editor.open();
 
   await editor.chooseFromFileMenu('Rename');
@@ -96,8 +96,8 @@ test('Code shows only a program’s run, answers shortcuts, and hands the run to
   await conclave.expectLeader('n2');
   await editor.openTab('State');
   await expect(editor.runPane.getByRole('tabpanel')).toContainText('leader');
-  await modes.runCommand('Your actions');
-  await expect(conclave.details).toBeVisible();
+  await modes.runCommand('Edit faults');
+  await expect(page.getByRole('region', { name: 'Edit faults' })).toBeVisible();
   await editor.openInSimulate.click();
   await conclave.expectPage('Simulate');
   await conclave.expectLeader('n2');

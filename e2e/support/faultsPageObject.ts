@@ -42,35 +42,35 @@ export class NetworkDialog {
   }
 }
 
-/** The "Your actions" panel. */
-export class ActionHistory {
-  readonly actions: Locator;
+/** The card in Steps that edits a command. */
+export class FaultEditor {
+  readonly card: Locator;
+  readonly which: Locator;
+  readonly time: Locator;
   readonly error: Locator;
-  readonly undo: Locator;
-  readonly reapply: Locator;
-  private readonly panel: Locator;
+  readonly remove: Locator;
 
   constructor({ details }: ConclavePage) {
-    this.panel = details;
-    this.actions = details.getByRole('listitem');
-    this.error = this.actions.getByRole('alert');
-    this.undo = details.getByRole('button', { name: 'Undo' });
-    this.reapply = details.getByRole('button', { name: 'Reapply' });
+    this.card = details.getByRole('region', { name: 'Edit faults' });
+    this.which = this.card.getByRole('combobox', { name: 'Fault' });
+    this.time = this.card.getByRole('textbox', { name: 'Time' });
+    this.error = this.card.getByRole('alert');
+    this.remove = this.card.getByRole('button', { name: 'Remove' });
   }
 
-  time(action: string): Locator {
-    return this.panel.getByRole('textbox', { name: `Scheduled time: ${action}` });
+  node(id: string): Locator {
+    return this.card.getByRole('button', { name: id, exact: true });
+  }
+
+  async enterTime(time: string): Promise<void> {
+    await this.time.fill(time);
+    await this.time.press('Enter');
   }
 
   async scheduleCrash(node: string, time: string): Promise<void> {
-    const form = this.panel.getByRole('region', { name: 'Schedule an action' });
-    await chooseOption(form.getByRole('combobox', { name: 'Target' }), node);
-    await form.getByRole('textbox', { name: 'Scheduled time' }).fill(time);
-    await form.getByRole('button', { name: 'Add' }).click();
-  }
-
-  async remove(action: string): Promise<void> {
-    await this.panel.getByRole('button', { name: `Remove: ${action}`, exact: true }).click();
+    await chooseOption(this.which, 'Schedule a new fault');
+    await chooseOption(this.card.getByRole('combobox', { name: 'Target' }), node);
+    await this.enterTime(time);
   }
 }
 

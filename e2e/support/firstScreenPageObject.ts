@@ -72,10 +72,6 @@ export class FirstScreen {
     return this.conclave.page.getByRole('tab', { name });
   }
 
-  panelHeading(name: string): Locator {
-    return this.conclave.details.getByRole('heading', { name });
-  }
-
   /** Waits until this tab is selected and its content has loaded. */
   async expectTab(name: PanelName): Promise<void> {
     await expect(this.tab(name)).toHaveAttribute('aria-selected', 'true');

@@ -25,7 +25,8 @@ import {
   CommandLog,
   createManualCommand,
   findFirstCommandDifferenceUs,
-  countScriptedCommands,
+  hasSameScript,
+  rewriteScript,
   splitCommandsAtEvent,
 } from './commands/commandLog';
 import { StepDetailsCache } from './replay/stepDetailsCache';
@@ -320,17 +321,21 @@ class SessionImpl implements Session {
     return true;
   }
 
-  amend(manualCommands: readonly Command[]): boolean {
+  amend(changed: readonly Command[], untilMs = this.document.untilMs): boolean {
     const before = this.version();
-    const { commands, playhead, frontierUs } = before;
-    const changed = [...commands.slice(0, countScriptedCommands(this.commands)), ...manualCommands];
+    const { scenario, commands, playhead, frontierUs } = before;
     const fromUs = findFirstCommandDifferenceUs(commands, changed);
     if (fromUs === null) return false;
-    const event = this.recorder.trace.countAt(fromUs - 1);
-    this.fork(event, this.timeAt(event), changed);
+    const rewritten = hasSameScript(commands, changed)
+      ? scenario
+      : rewriteScript(scenario, changed);
+    const document = untilMs === scenario.untilMs ? rewritten : { ...rewritten, untilMs: untilMs! };
+    const event = document === scenario ? this.recorder.trace.countAt(fromUs - 1) : -1;
+    if (event < 0) this.start(document, this.module, changed);
+    else this.fork(event, this.timeAt(event), changed);
     this.recorder.reach(frontierUs, MAX_RECOMPUTED_EVENTS);
     this.seekUs(Math.min(playhead.us, this.recorder.reachedUs));
-    this.remember({ kind: 'act', action: null }, before, event);
+    this.remember({ kind: event < 0 ? 'edit' : 'act', action: null }, before, event);
     return true;
   }
 

@@ -124,11 +124,10 @@ export interface Session extends RunView {
    */
   readonly dropped: readonly Command[];
   /**
-   * Replaces all user commands with a new list, sorted by time, as one undo step. Scripted commands
-   * are kept. The run is recomputed from the first difference toward the playback position. Returns
-   * false if nothing changed.
+   * Replaces all commands, as one undo step, and recomputes the run up to the playback position.
+   * Another script or time limit makes it a new `scenario`. Returns false if no command changed.
    */
-  amend(manualCommands: readonly Command[]): boolean;
+  amend(commands: readonly Command[], untilMs?: number): boolean;
   undo(): UndoableChange | null;
   redo(): UndoableChange | null;
   readonly canUndo: boolean;

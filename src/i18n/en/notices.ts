@@ -5,10 +5,11 @@ export const noticeTexts = {
   'notice.deviation': 'The real system may behave differently in this run. {{text}}',
   'notice.doubt': '{{doubt}}',
   'notice.undo': 'Undo',
+  'notice.reapply': 'Reapply',
   'notice.forked_one':
-    'You made a change earlier in the run, so {{count}} later action was undone. You can reapply it under “Your actions”.',
+    'You made a change earlier in the run, so {{count}} later action was undone.',
   'notice.forked_other':
-    'You made a change earlier in the run, so {{count}} later actions were undone. You can reapply them under “Your actions”.',
+    'You made a change earlier in the run, so {{count}} later actions were undone.',
   'notice.leftScenario': 'You left the scenario “{{name}}”. Its description may no longer apply.',
   'notice.reset.layout': 'Node names and IDs were reset to the defaults.',
   'notice.reset.setup':

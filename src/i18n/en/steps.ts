@@ -20,6 +20,5 @@ export const stepsTexts = {
   'steps.type': 'Message type',
   'steps.everyType': 'All messages',
   'steps.everyEvent': 'Show every event',
-  'steps.reschedule': 'Reschedule: {{what}}, {{time}}',
   'steps.message': 'from {{from, node}} to {{to, node}}',
 } as const;

@@ -1,6 +1,7 @@
 /** The log of a run's scripted and manual commands, with their sampled times and outcomes. */
 import type { Command, CommandAction, Fact, Micros } from '../../engine/protocol';
 import { msToUs } from '../../scenario/buildRunSpec';
+import type { Scenario } from '../../scenario/types';
 import type { CommandRecord } from '../types';
 
 type Outcome = NonNullable<CommandRecord['outcome']>;
@@ -81,8 +82,21 @@ export function splitCommandsAtEvent(
 /**
  * Returns the number of scripted commands at the start of the log. The user's commands follow them.
  */
-export function countScriptedCommands(records: readonly Pick<CommandRecord, 'origin'>[]): number {
+export function countScriptedCommands(records: readonly { readonly origin?: string }[]): number {
   return records.findLastIndex(({ origin }) => origin !== 'hand') + 1;
+}
+
+export function hasSameScript(before: readonly Command[], after: readonly Command[]): boolean {
+  const script = before.slice(0, countScriptedCommands(before));
+  return (
+    script.length === countScriptedCommands(after) && script.every((one, at) => one === after[at])
+  );
+}
+
+/** The texts that tell what the old script does are removed. */
+export function rewriteScript(scenario: Scenario, commands: readonly Command[]): Scenario {
+  const { about: _about, point: _point, watch: _watch, ...rest } = scenario;
+  return { ...rest, commands };
 }
 
 /**

@@ -11,11 +11,7 @@ import { algorithm as raft } from '../../algorithms/raft/index';
 import type { Algorithm, Command, CommandAction } from '../../engine/protocol';
 import { Trace } from '../../engine/packedTrace';
 import type { Scenario } from '../../scenario/types';
-import {
-  createManualCommandAtMs,
-  sortCommandsByTime,
-  rescheduleCommand,
-} from './editManualCommands';
+import { createManualCommandAtMs, sortCommands, rescheduleCommand } from './editCommands';
 import { createSession } from '../createSession';
 import { KeyframeStore } from '../replay/keyframeStore';
 import { ReplayKernel } from '../replay/replayKernel';
@@ -157,25 +153,22 @@ function createMoveSequences(algorithm: Algorithm): fc.Arbitrary<Iterable<Move>>
       (s) => void s.act(action),
     ),
   );
-  /** Moves, removes or adds one manual command, chosen by index and time. */
+  /** Moves, removes or adds one command, chosen by index and time. */
   const amend = fc
     .tuple(fc.constantFrom('move', 'remove', 'add'), fc.nat(5), fc.nat(UNTIL_MS), actionArbitrary)
     .map(([how, place, atMs, action]) => {
       const changed = (commands: readonly Command[]): readonly Command[] => {
-        const manual = commands.slice(
-          commands.findLastIndex(({ origin }) => origin !== 'hand') + 1,
-        );
         if (how === 'add')
-          return sortCommandsByTime([...manual, createManualCommandAtMs(action, atMs)]);
-        const at = place % manual.length;
-        if (how === 'remove') return manual.toSpliced(at, 1);
-        return sortCommandsByTime(manual.with(at, rescheduleCommand(manual[at]!, atMs)));
+          return sortCommands([...commands, createManualCommandAtMs(action, atMs)]);
+        const at = place % commands.length;
+        if (how === 'remove') return commands.toSpliced(at, 1);
+        return sortCommands(commands.with(at, rescheduleCommand(commands[at]!, atMs)));
       };
       return createMove(
         `${how} ${place} ${atMs} ${JSON.stringify(action)}`,
         (m) => (list = changed(m.position.commands)) && m.amend(list),
         (s) => void s.amend(list),
-        (m) => how === 'add' || m.position.commands.at(-1)?.origin === 'hand',
+        (m) => how === 'add' || m.position.commands.length > 0,
       );
     });
   const undo = fc.constant(

@@ -138,11 +138,9 @@ export class ReferenceSessionModel {
    * Replaces the manual commands. The position stays at the same time, after all events at that
    * time.
    */
-  amend(manualCommands: readonly Command[]): void {
+  amend(changed: readonly Command[]): void {
     const before = this.position;
     const { commands, us } = before;
-    const script = commands.slice(0, commands.findLastIndex(({ origin }) => origin !== 'hand') + 1);
-    const changed = [...script, ...manualCommands];
     const isSame =
       changed.length === commands.length && changed.every((one, at) => one === commands[at]);
     if (isSame) return;

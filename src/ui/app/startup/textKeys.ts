@@ -4,7 +4,7 @@ import type { DefaultNamespace, Namespace, TOptions } from 'i18next';
 import type { PageActionId } from '../../state/actions/pageActions';
 
 export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
-  typeof import('../../../i18n/en/actionHistory').actionHistoryTexts &
+  typeof import('../../../i18n/en/faultEditor').faultEditorTexts &
   typeof import('../../../i18n/en/ambiguousNumberMessage').ambiguousNumberTexts &
   typeof import('../../../i18n/en/code/assignment').assignmentTexts &
   typeof import('../../../i18n/en/batchRuns').batchRunTexts &

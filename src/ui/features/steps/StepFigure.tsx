@@ -10,7 +10,7 @@ import { describeRow, formatRow } from '../../../narration/steps/rowText';
 import { findStepAt } from '../../../narration/steps/stepList';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
-import { FaultEditor, listOwnCommands } from './FaultEditor';
+import { EditFaultButton } from './EditFaultButton';
 import { MessageLegend } from './MessageLegend';
 import { RowDiagram } from './RowDiagram';
 import { getRowKey } from './rowWindow';
@@ -25,6 +25,8 @@ interface StepFigureProps {
   readonly focusEvent: number | null;
   readonly picked: number | null;
   readonly isPresented: boolean;
+  /** Whether the steps after the playhead are faded. */
+  readonly fadesLater: boolean;
   readonly onOpenMessage: (sent: number, anchor: Element) => void;
 }
 
@@ -49,13 +51,13 @@ export function StepFigure({
   focusEvent,
   picked,
   isPresented,
+  fadesLater,
   onOpenMessage,
 }: StepFigureProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const scroller = useRef<HTMLDivElement>(null);
   const sheet = useRef<HTMLDivElement>(null);
-  const list = useRef<HTMLDivElement>(null);
   const navigation = useRowNavigation(until);
   const { shown, rows, currentKey, activeKey, isFollowing } = navigation;
   const { boxes, layout } = useDiagramLayout(sheet, shown, focusEvent);
@@ -79,7 +81,7 @@ export function StepFigure({
               </p>
             )
           ) : (
-            <StepRows ref={list} {...navigation} sent={shown.sent} />
+            <StepRows {...navigation} sent={shown.sent} />
           )}
           {hasFlights && (
             <p className="steps__flights">
@@ -90,24 +92,18 @@ export function StepFigure({
             <RowDiagram
               layout={layout}
               scale={boxes.scale}
-              fadesFrom={(rows.at(-1)?.first ?? 0) >= session.playhead.event ? played : null}
+              fadesFrom={
+                fadesLater && (rows.at(-1)?.first ?? 0) >= session.playhead.event ? played : null
+              }
               picked={picked}
               onOpenMessage={onOpenMessage}
             />
           )}
           {rows.map((row) => {
             const box = boxes?.byKey.get(getRowKey(row));
-            if (!boxes || !box || isBand(row) || listOwnCommands(session, row).length === 0)
-              return null;
+            if (!boxes || !box || isBand(row)) return null;
             const top = ((box.top + box.bottom) / 2) * boxes.scale;
-            return (
-              <FaultEditor
-                key={row.first}
-                step={row}
-                top={top}
-                onDone={() => list.current?.focus()}
-              />
-            );
+            return <EditFaultButton key={row.first} step={row} top={top} />;
           })}
         </div>
       </div>

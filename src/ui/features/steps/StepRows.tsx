@@ -1,17 +1,16 @@
 /** The rows as a list box. Choosing a step seeks to it, and choosing a band unfolds its events. */
-import type { KeyboardEvent, ReactNode, RefObject } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
 import { isBand } from '../../../narration/steps/stepRows';
 import type { StepRow } from '../../../narration/steps/stepRows';
 import { useApp } from '../../state/context/appContext';
-import { listOwnCommands } from './FaultEditor';
+import { findEditableCommand } from './EditFaultButton';
 import { BandContent, StepContent } from './RowContent';
 import { getRowKey } from './rowWindow';
 import type { RowWindow } from './rowWindow';
 
 interface StepRowsProps {
-  readonly ref: RefObject<HTMLDivElement | null>;
   readonly rows: readonly StepRow[];
   readonly sent: RowWindow['sent'];
   readonly currentKey: string | null;
@@ -25,9 +24,10 @@ interface StepRowsProps {
 const KEY_MOVES: { readonly [key: string]: number } = { ArrowDown: 1, ArrowUp: -1, Enter: 0 };
 
 export function StepRows(props: StepRowsProps): ReactNode {
-  const { ref, rows, sent, currentKey, activeKey, isUnfolded, onVisit, onChoose } = props;
+  const { rows, sent, currentKey, activeKey, isUnfolded, onVisit, onChoose } = props;
   const { t } = useTranslation();
-  const { session } = useApp();
+  const app = useApp();
+  const { session } = app;
   const id = useId();
   const active = rows.findIndex((row) => getRowKey(row) === activeKey);
   const onKeyDown = (event: KeyboardEvent): void => {
@@ -40,7 +40,6 @@ export function StepRows(props: StepRowsProps): ReactNode {
   const shared = { run: session, revision: session.revision };
   return (
     <div
-      ref={ref}
       className="steps__rows"
       role="listbox"
       tabIndex={0}
@@ -63,7 +62,9 @@ export function StepRows(props: StepRowsProps): ReactNode {
             data-kind={isBand(row) ? 'band' : row.isCommand ? 'fault' : 'step'}
             data-active={key === activeKey || undefined}
             data-later={row.first >= session.playhead.event || undefined}
-            data-editable={(!isBand(row) && listOwnCommands(session, row).length > 0) || undefined}
+            data-editable={
+              (!isBand(row) && findEditableCommand(app, row) !== undefined) || undefined
+            }
             onClick={() => onChoose(row)}
           >
             {isBand(row) ? (

@@ -12,6 +12,8 @@ import type { RunStep } from '../../../narration/steps/stepList';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
 import { NO_STEP_FILTER, getStepOptions } from '../../state/stores/stepsStore';
+import { reachLastCommand } from '../fault-editor/editFaults';
+import { FaultCard } from '../fault-editor/FaultCard';
 import { AllRules } from '../step-card/AllRules';
 import { StepCard } from '../step-card/StepCard';
 import { MessageMenu } from './MessageMenu';
@@ -48,12 +50,15 @@ function useFocus(until: number): { readonly event: number | null; readonly step
 
 export function StepsPanel(): ReactNode {
   const { t } = useTranslation();
-  const { session, stores, controls } = useApp();
+  const app = useApp();
+  const { session, stores, controls } = app;
   useSessionTick();
-  const { filter } = useStore(stores.steps);
+  const { filter, editedCommand } = useStore(stores.steps);
   const isPresented = useGuide(({ isProjected }) => isProjected);
   const hidesFuture = useGuide(({ getLastShownUs }) => getLastShownUs)(session) < Infinity;
-  const until = hidesFuture ? session.playhead.event : session.furthestPlayed;
+  const isEditing = editedCommand !== null;
+  const reached = Math.max(session.furthestPlayed, isEditing ? reachLastCommand(app) : 0);
+  const until = hidesFuture ? session.playhead.event : reached;
   const { event, step } = useFocus(until);
   const [isFilterOpen, setFilterOpen] = useState(filter !== NO_STEP_FILTER);
   const root = useRequestedFocus();
@@ -79,6 +84,7 @@ export function StepsPanel(): ReactNode {
       tabIndex={-1}
       className="steps"
       data-many-lanes={session.world.ids.length > 6}
+      data-editing={isEditing || undefined}
       data-steps
     >
       <div className="steps__head">
@@ -105,11 +111,17 @@ export function StepsPanel(): ReactNode {
           until={until}
           focusEvent={event}
           isPresented={isPresented}
+          fadesLater={!isEditing}
           picked={message?.sent ?? null}
           onOpenMessage={openMessage}
         />
       )}
-      {!isPresented && (
+      {isEditing && (
+        <div className="steps__card">
+          <FaultCard edited={editedCommand} />
+        </div>
+      )}
+      {!isEditing && !isPresented && (
         <div className="steps__card">
           <StepCard event={event} step={step} onShowRules={showRules} onOpenMessage={openMessage} />
         </div>

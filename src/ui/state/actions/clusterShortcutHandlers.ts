@@ -123,13 +123,6 @@ export function healNetwork({ session, controls }: App): void {
   else showNotice({ key: 'notice.nothingCut', values: {}, tone: 'info', way: null });
 }
 
-/** Opens or closes the "Your actions" panel. */
-export function toggleActionHistoryPanel({ stores }: App): void {
-  const { panel, defaultPanel } = stores.view.getState();
-  pageStore.setState({ dialog: null });
-  stores.view.setState({ panel: panel === 'done' ? defaultPanel : 'done' });
-}
-
 /**
  * Cuts off the selected group, else `node`, else a minority with the leader. Like a stroke, a group
  * adds a side to an existing partition.

@@ -15,6 +15,14 @@ function openSteps(app: App): void {
 export const isStepsOpen = ({ stores, guide }: App): boolean =>
   stores.view.getState().panel === 'steps' && !guide.getState().coversInspector;
 
+/** Opens or closes the fault editor, which is a part of Steps. */
+export function toggleFaultEditor(app: App): void {
+  const { steps } = app.stores;
+  const isOpen = isStepsOpen(app) && steps.getState().editedCommand !== null;
+  if (!isOpen) openSteps(app);
+  steps.setState({ editedCommand: isOpen ? null : 'new' });
+}
+
 export function toggleSteps(app: App): void {
   if (isStepsOpen(app)) app.stores.view.setState(({ defaultPanel }) => ({ panel: defaultPanel }));
   else openSteps(app);

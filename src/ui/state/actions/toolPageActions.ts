@@ -5,7 +5,7 @@ import {
   Columns3,
   ChartScatter,
   GraduationCap,
-  History,
+  Pencil,
   ImageDown,
   Keyboard,
   ListTree,
@@ -19,12 +19,12 @@ import {
   Undo2,
 } from 'lucide-react';
 import { pageStore } from '../stores/globalUiStore';
-import { handleEscape, toggleActionHistoryPanel } from './clusterShortcutHandlers';
+import { handleEscape } from './clusterShortcutHandlers';
 import { openProgramEditor } from './editorActions';
 import { openGradingPage } from './openGradingPage';
 import type { PageActionTable } from './pageActionTypes';
 import { canRedo, redoLastChange, returnFromBranch, undoLastChange } from './branchActions';
-import { toggleSteps } from './stepsActions';
+import { toggleFaultEditor, toggleSteps } from './stepsActions';
 
 const createDialogOpener = (dialog: ReturnType<typeof pageStore.getState>['dialog']) => (): void =>
   pageStore.setState({ dialog });
@@ -64,11 +64,11 @@ export const TOOL_PAGE_ACTIONS = {
   },
   done: {
     group: 'page',
-    words: 'Reschedule or remove your actions',
-    button: 'Your actions',
+    words: 'Edit, move, remove or schedule faults',
+    button: 'Edit faults',
     keys: ['d'],
-    icon: History,
-    go: toggleActionHistoryPanel,
+    icon: Pencil,
+    go: toggleFaultEditor,
   },
   palette: {
     group: 'page',

@@ -248,7 +248,7 @@ describe('actions', () => {
     controls.act({ do: 'pause', node: 'n1' });
     const [notice] = noticeStore.getState().notices;
     expect(notice).toMatchObject({ key: 'notice.forked', values: { count: 2 } });
-    notice?.way?.go();
+    controls.undo();
     expect(session.commands.map(({ command }) => command.do)).toEqual(['crash', 'crash']);
     controls.redo();
     expect(session.commands.map(({ command }) => command.do)).toEqual(['pause']);
@@ -263,7 +263,7 @@ describe('actions', () => {
     controls.seekEvent(3);
     controls.act({ do: 'pause', node: 'n1' });
     expect(session.dropped).toEqual([crash]);
-    controls.amend([...session.commands.map(({ command }) => command), ...session.dropped]);
+    noticeStore.getState().notices.at(-1)?.way?.go();
     expect(session.commands.map(({ command }) => command.do)).toEqual(['pause', 'crash']);
     expect(session.dropped).toEqual([]);
   });

@@ -63,8 +63,8 @@ export interface RunControls {
    */
   act(command: CommandAction, then?: () => void): UserActionResult | null;
   intervene(what: QuickAction, node: NodeId | null): UserActionResult | null;
-  /** Replaces all of the user's commands in this run and keeps the playhead at the same time. */
-  amend(userCommands: readonly Command[]): void;
+  /** Replaces all commands, and the time limit if one is given. The playhead keeps its time. */
+  amend(commands: readonly Command[], untilMs?: number): void;
   /**
    * Puts all events, or only the given kinds, on hold so that the user can choose which happens
    * next.
@@ -109,7 +109,7 @@ export interface RunControlsDependencies {
   readonly getRoomUs?: (command: CommandAction) => Micros;
   /** Returns a random seed. */
   readonly drawSeed: () => string;
-  /** Called when undo or redo has brought back another scenario. */
+  /** Called when undo, redo or an edit of the script has replaced the scenario. */
   readonly onRunRestored?: () => void;
 }
 
@@ -117,18 +117,25 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
   const time = createPlaybackControls(ports);
   const { session, stores, guide, drawSeed } = ports;
   const notifyEdited = (): void => time.changed('edited');
+  const showOtherScenario = (): void => {
+    ports.onRunRestored?.();
+    // Components that show the scenario's settings must update.
+    stores.player.setState(({ opened }) => ({ opened: opened + 1 }));
+  };
   const undoManager = createUndoManager({
     session,
     stores,
     guide,
     player: ports.player,
     onChange: notifyEdited,
-    onRunRestored: () => ports.onRunRestored?.(),
+    onRunRestored: showOtherScenario,
   });
 
+  const reapplyDropped = (): void =>
+    controls.amend([...session.commands.map(({ command }) => command), ...session.dropped]);
   const notifyOfSideEffects = (acted: UserActionResult): void => {
     if (acted.dropped.length > 0) {
-      const way = { key: 'notice.undo', go: () => controls.undo() };
+      const way = { key: 'notice.reapply', go: reapplyDropped };
       showNotice({
         key: 'notice.forked',
         values: { count: acted.dropped.length },
@@ -167,10 +174,14 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     ...time,
     act: runCommand,
     intervene: (what, node) => runCommand(what.createCommand(session, node)),
-    amend: (userCommands) => {
-      const { us } = session.playhead;
-      if (!session.amend(userCommands)) return;
+    amend: (commands, untilMs) => {
+      const {
+        scenario,
+        playhead: { us },
+      } = session;
+      if (!session.amend(commands, untilMs)) return;
       undoManager.recordRunChange();
+      if (session.scenario !== scenario) showOtherScenario();
       // A long re-simulation is spread over several frames, so the page stays responsive.
       time.seekUs(us);
       notifyEdited();

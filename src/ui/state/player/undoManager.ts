@@ -55,11 +55,7 @@ export function createUndoManager({
       const change: UndoableChange | null = direction < 0 ? session.undo() : session.redo();
       if (change === null) return;
       applyPositions(history.stepRunHistory(direction));
-      if (change.kind === 'edit') {
-        onRunRestored();
-        // Components that show the scenario's settings must update.
-        stores.player.setState(({ opened }) => ({ opened: opened + 1 }));
-      }
+      if (change.kind === 'edit') onRunRestored();
     }
     player.cancelSeek();
     stores.player.setState({ playing: false });

@@ -17,6 +17,8 @@ export interface StepsState {
   /** Whether each event is a step. Null until the user chooses: then only in a student's program. */
   readonly everyEvent: boolean | null;
   readonly filter: StepFilter;
+  /** The index of the command whose fields replace the card. `new` schedules one. */
+  readonly editedCommand: number | 'new' | null;
   /** True from opening Steps until it has loaded and taken the focus. */
   readonly isFocusRequested: boolean;
 }
@@ -29,6 +31,7 @@ export const createStepsStore = (): StepsStore =>
   createStore<StepsState>(() => ({
     everyEvent: null,
     filter: NO_STEP_FILTER,
+    editedCommand: null,
     isFocusRequested: false,
   }));
 

@@ -19,7 +19,6 @@ import { pendingEventTexts } from '../../../../i18n/en/pendingEvents';
 import { PropertyChecksPanel } from './PropertyChecksPanel';
 import { NodeDetailsPanel } from '../node/NodeDetailsPanel';
 import { OverviewPanel } from '../overview/OverviewPanel';
-import { CommandHistoryPanel } from '../action-history/CommandHistoryPanel';
 import { ManualSchedulingPanel } from './ManualSchedulingPanel';
 import './panels.css';
 
@@ -42,7 +41,6 @@ interface ModePanel {
 
 const MODES: { readonly [id: string]: ModePanel } = {
   choosing: { titleKey: 'choosing.title', back: 'steps', Content: ManualSchedulingPanel },
-  done: { titleKey: 'done.title', back: 'steps', Content: CommandHistoryPanel },
 };
 
 /** Heights of the bottom sheet on narrow screens. One button cycles through them. */
@@ -77,7 +75,7 @@ export function InspectorPanels(props: {
   const tabs = TABS.map(({ id }) => ({ id, label: t(`panel.${id}`) }));
   const head = (
     <div className="panel__head">
-      <h2 className={mode ? 'done__title' : 'visually-hidden'}>
+      <h2 className={mode ? 'panel__title' : 'visually-hidden'}>
         {t(mode?.titleKey ?? 'app.panels')}
       </h2>
       {mode && <Button onPress={() => show(mode.back)}>{t(`panel.${mode.back}`)}</Button>}

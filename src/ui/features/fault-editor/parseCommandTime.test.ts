@@ -1,12 +1,9 @@
 /** Tests the parsing of command times. */
 import { expect, it } from 'vitest';
-import type { Scenario } from '../../../../scenario/types';
 import { parseCommandTime } from './parseCommandTime';
 
-const SCENARIO: Scenario = { v: 2, algorithm: 'raft', nodes: 3, untilMs: 5000 };
-
 it('parses times in common formats and rejects times outside the run', () => {
-  const read = (text: string) => parseCommandTime(text, SCENARIO, 300_000);
+  const read = (text: string) => parseCommandTime(text, 300_000, 5_000_000);
   for (const text of ['1,500', '1.5 s', '1500 ms', '1500', ' 1,500.0 MS ']) {
     expect([text, read(text)]).toEqual([text, { ok: true, us: 1_500_000 }]);
   }
@@ -17,15 +14,15 @@ it('parses times in common formats and rejects times outside the run', () => {
   expect(
     ['', 'soon', '1 h', '-5', '−0.1 s', '5001', '10 s', '299', '300'].map(describeResult),
   ).toEqual([
-    'done.bad 0',
-    'done.bad 0',
-    'done.bad 0',
-    'done.below0 0',
-    'done.below0 0',
-    'done.late 5000',
-    'done.late 5000',
-    'done.early 300',
+    'faultEditor.bad 0',
+    'faultEditor.bad 0',
+    'faultEditor.bad 0',
+    'faultEditor.below0 0',
+    'faultEditor.below0 0',
+    'faultEditor.late 5000',
+    'faultEditor.late 5000',
+    'faultEditor.early 300',
     'taken',
   ]);
-  expect(parseCommandTime('10 s', { ...SCENARIO, untilMs: 10_000 }, 0).ok).toBe(true);
+  expect(parseCommandTime('10 s', 0, null).ok).toBe(true);
 });

@@ -1,0 +1,28 @@
+/** Parses and validates the time that a user types for a command. */
+import type { Micros } from '../../../engine/protocol';
+import { parseTypedNumber } from '../../../scenario/parsing/parseTypedNumber';
+import { parseTimeInput } from '../../lib/timeInput';
+
+/**
+ * The parsed time, or the i18n key of an error message. For an error, `us` is the time limit that
+ * the message mentions.
+ */
+export type ParsedCommandTime =
+  | { readonly ok: true; readonly us: Micros }
+  | { readonly ok: false; readonly key: string; readonly us: Micros };
+
+/** Parses the time typed for a command. It must be from `fromUs` to `endUs`, if there is an end. */
+export function parseCommandTime(
+  text: string,
+  fromUs: Micros,
+  endUs: Micros | null,
+): ParsedCommandTime {
+  const us = parseTimeInput(text);
+  const fail = (key: string, at: Micros = 0): ParsedCommandTime => ({ ok: false, key, us: at });
+  if (us === null) {
+    const [digits = ''] = /^[^a-z]*/i.exec(text) ?? [];
+    return fail((parseTypedNumber(digits) ?? 0) < 0 ? 'faultEditor.below0' : 'faultEditor.bad');
+  }
+  if (endUs !== null && us > endUs) return fail('faultEditor.late', endUs);
+  return us < fromUs ? fail('faultEditor.early', fromUs) : { ok: true, us };
+}
