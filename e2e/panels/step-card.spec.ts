@@ -33,6 +33,7 @@ test('explains a vote by its cause, its changes and its rule', FULL, async ({ pa
 
   await test.step('All rules marks the applied rules, with their conditions', async () => {
     await steps.allRules.click();
+    await expect(page.getByRole('button', { name: 'Back to the steps' })).toBeFocused();
     await expect(steps.appliedRules).toHaveText([/^Rule 3\./, /^T1/, /^RV4/]);
     await expect(steps.appliedRules.first()).toBeInViewport();
     await expect(steps.conditions('T1')).toHaveText('true: message.term > currentTerm: 2 > 1');

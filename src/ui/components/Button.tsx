@@ -72,6 +72,7 @@ export function Button(props: ButtonProps | TextButtonProps): ReactNode {
       ref={props.ref}
       type={props.submits === true && disabledReason === null ? 'submit' : 'button'}
       form={props.form}
+      autoFocus={props.autoFocus}
       className={['button', ...classes, props.className].filter(Boolean).join(' ')}
       aria-label={props['aria-label'] ?? (icon ? label : undefined)}
       {...(shortcut !== undefined && { 'aria-keyshortcuts': shortcut.aria })}
