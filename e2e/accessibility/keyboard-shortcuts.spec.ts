@@ -89,16 +89,20 @@ const TIME: Readonly<Record<string, ShortcutCheck>> = {
   eventForward: checkStepsOneEvent('.', 1),
   eventBack: checkStepsOneEvent(',', -1),
   skipForward: async (conclave, page) => {
-    for (const key of ['Shift+ArrowRight', 'PageDown']) {
-      await press(page, 'Home');
-      await checkMovesPlayhead(key, 1)(conclave, page);
-    }
+    await press(page, 'Home');
+    await checkMovesPlayhead('Shift+ArrowRight', 1)(conclave, page);
   },
   skipBack: async (conclave, page) => {
-    for (const key of ['Shift+ArrowLeft', 'PageUp']) {
-      await checkMovesPlayhead(key, -1)(conclave, page);
-      await checkMovesPlayhead('PageDown', 1)(conclave, page);
-    }
+    await checkMovesPlayhead('Shift+ArrowLeft', -1)(conclave, page);
+    await checkMovesPlayhead('PageDown', 1)(conclave, page);
+  },
+  next: async (conclave, page) => {
+    await press(page, 'Home');
+    await checkMovesPlayhead('PageDown', 1)(conclave, page);
+  },
+  back: async (conclave, page) => {
+    await checkMovesPlayhead('PageUp', -1)(conclave, page);
+    await checkMovesPlayhead('PageDown', 1)(conclave, page);
   },
   nextLeader: async (conclave, page) => {
     await press(page, 'Home');

@@ -98,9 +98,11 @@ test(
     await notes.page.close();
     await page.keyboard.press('PageDown');
     await expect(presentation.blackout).toHaveCount(0);
-    await page.keyboard.press('Escape');
+    await presentation.leave();
     await expect(lesson.exit, 'the lesson stays open').toBeVisible();
     await expect(lesson.panel).toContainText(secondPosition);
+    await page.keyboard.press('PageUp');
+    await expect(lesson.panel, 'the remote still works').not.toContainText(secondPosition);
   },
 );
 

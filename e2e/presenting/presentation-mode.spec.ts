@@ -86,6 +86,10 @@ test(
       await presentation.choose('Hide Steps');
       await expect(conclave.details).toHaveCount(0);
       await expect(algorithm).toBeHidden();
+      await expect.poll(() => presentation.isFullscreen()).toBe(true);
+      await page.keyboard.press('Escape');
+      await expect.poll(() => presentation.isFullscreen()).toBe(false);
+      await expect(presentation.toolbar, 'Esc first leaves full screen').toBeVisible();
       await page.keyboard.press('Escape');
       await expect(algorithm).toBeVisible();
       await presentation.enter();
@@ -193,9 +197,17 @@ test.describe('with a fake clock', () => {
       await waitForPaint(page);
     });
 
-    await test.step('leaving fullscreen ends the mode, which also works without it', async () => {
+    await test.step('the mode goes on without fullscreen', async () => {
       await page.evaluate(() => document.exitFullscreen());
-      await expect(getAlgorithmPicker(page)).toBeVisible();
+      const before = await new Caption(conclave).text.textContent();
+      await page.keyboard.press('PageDown');
+      await expect(new Caption(conclave).text).not.toHaveText(before ?? '');
+      await expect(presentation.toolbar).toBeVisible();
+      expect(await presentation.isFullscreen()).toBe(false);
+      await presentation.choose('Full screen');
+      await expect.poll(() => presentation.isFullscreen()).toBe(true);
+      await presentation.leave();
+      await expect.poll(() => presentation.isFullscreen()).toBe(false);
       await page.evaluate(() => {
         Element.prototype.requestFullscreen = () => Promise.reject(new TypeError('not allowed'));
       });

@@ -81,7 +81,12 @@ export interface KeyPress {
   readonly isComposing: boolean;
   /** True if the focused element or one of its ancestors matches the selector. */
   readonly isFocusWithin: (selector: string) => boolean;
+  /** True if the focus is in a panel that has more to show in this direction. */
+  readonly canScroll?: (by: 1 | -1) => boolean;
 }
+
+/** The keys of a presenter's remote. */
+export const isRemoteKey = (key: string): boolean => key === 'PageDown' || key === 'PageUp';
 
 const INPUT_SELECTOR =
   'input:not([type=checkbox]):not([type=radio]), textarea, select:not([data-chosen]), [contenteditable=true], [role=slider], [role=listbox]:not([data-keeps-shortcuts]), [role=menu], [role=combobox]:not([data-chosen]), [role=textbox], [role=spinbutton]';
@@ -104,7 +109,8 @@ export function shouldIgnoreShortcut(press: KeyPress): boolean {
   if (/^Arrow(Left|Right)/.test(press.key) && press.isFocusWithin('[data-steps]'))
     return press.isFocusWithin(ARROW_NAVIGATION_SELECTOR);
   if (press.isFocusWithin('[data-keeps-shortcuts], [data-steps]:focus')) return false;
-  const isNavigationKey = /^(Arrow|Page|Home|End)/.test(press.key);
+  if (isRemoteKey(press.key)) return press.canScroll?.(press.key === 'PageUp' ? -1 : 1) ?? false;
+  const isNavigationKey = /^(Arrow|Home|End)/.test(press.key);
   return (
     isNavigationKey &&
     (press.isFocusWithin(ARROW_NAVIGATION_SELECTOR) || press.isFocusWithin('[data-scrolls]'))

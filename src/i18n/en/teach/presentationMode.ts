@@ -1,6 +1,8 @@
 /** English texts for presentation mode and the speaker notes window. Loaded on first use. */
 export const presentationModeTexts = {
   'present.bar': 'Presentation mode',
+  'present.fullscreen': 'Full screen',
+  'present.window': 'Exit full screen',
   'present.leave': 'Exit presentation mode',
   'present.paused': 'Paused',
   'present.playing': 'Playing',

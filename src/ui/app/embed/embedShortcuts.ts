@@ -16,6 +16,8 @@ const KEYS: { readonly [key: string]: PlaybackAction } = {
   ArrowLeft: 'storyBack',
   'Shift+ArrowRight': 'skipForward',
   'Shift+ArrowLeft': 'skipBack',
+  PageDown: 'storyForward',
+  PageUp: 'storyBack',
   Home: 'toStart',
   End: 'toEnd',
 };

@@ -22,6 +22,12 @@ export function bindShortcuts(anyApp: App, actions = pageActionList): () => void
       defaultPrevented: event.defaultPrevented,
       isComposing: event.isComposing,
       isFocusWithin: (selector) => target instanceof Element && target.closest(selector) !== null,
+      canScroll: (by) => {
+        const panel = target instanceof Element ? target.closest('[data-scrolls]') : null;
+        if (panel === null) return false;
+        const { scrollTop, scrollHeight, clientHeight } = panel;
+        return (by < 0 ? scrollTop : scrollHeight - clientHeight - scrollTop) > 1;
+      },
     });
   };
   const areSingleKeysEnabled = (): boolean => pageStore.getState().singleKeys;

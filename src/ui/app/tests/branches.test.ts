@@ -78,7 +78,7 @@ describe.each<[string, string, () => Promise<Tab>]>([
   it('returns with Backspace, Undo, Page Up and the Back button of the browser', async () => {
     const tab = await open();
     const before = describeShown(tab);
-    for (const way of ['leaveBranch', 'undo', 'skipBack', null] as const) {
+    for (const way of ['leaveBranch', 'undo', 'back', null] as const) {
       partitionAndPlayOn(tab, 0);
       await settle();
       expect(buildPresenterNotes(tab.app, null).returnLabel).toBe(`Back to ${origin}`);

@@ -158,12 +158,12 @@ const STEPS: { readonly [name: string]: Step } = {
     changesRun: true,
     run: async ({ tab }) => {
       const [before, lastRun] = [describeShown(tab), readLastRun()];
-      const { timing, untilMs } = tab.app.session.scenario;
+      const { timing } = tab.app.session.scenario;
       tab.app.controls.act({ do: 'crash', node: 'n2' });
       await settle();
       expect(readUrlRun()?.commands).toContainEqual(expect.objectContaining({ do: 'crash' }));
       // An exercise takes the crash in a branch, which is not stored.
-      if (untilMs === undefined) expect(isInBranch(tab)).toBe(timing === 'textbook');
+      expect(isInBranch(tab)).toBe(timing === 'textbook');
       if (isInBranch(tab)) {
         expect(readLastRun()).toBe(lastRun);
         tab.app.router.leaveBranch();

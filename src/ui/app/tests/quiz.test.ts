@@ -96,6 +96,14 @@ it('reveals, goes back and continues with a remote', async () => {
   expect(getQuestion().trigger).toBe('RequestVote');
 });
 
+it('takes Page Down and Page Up without a presentation', async () => {
+  const tab = await openQuiz(await linkTo('raft'));
+  await press(tab, 'next');
+  expect(getPhase()).toBe('answered');
+  await press(tab, 'back');
+  expect(getPhase()).toBe('asking');
+});
+
 it('follows the playback controls', async () => {
   const tab = await openQuiz(await linkTo('raft'));
   const phases = [];

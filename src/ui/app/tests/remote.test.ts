@@ -27,10 +27,12 @@ import { goToSceneTitled } from '../testing/openLessonScene';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { compareAllFive } from '../../features/compare/changeComparison';
 import { PresentationBar } from '../../features/present/PresentationBar';
-import { StageTextAlternative } from '../../features/stage/StageTextAlternative';
 import { AppContext } from '../../state/context/appContext';
 import { setPresenting } from '../../features/present/presentationGuide';
 import { getLessonStore } from '../../state/stores/lessonStore';
+import { getPageAction } from '../../state/actions/pageActions';
+import { updateLessonProgress } from '../../features/lesson/control/sceneProgress';
+import { createLessonLink, HOMEWORK } from '../testing/modeWalkMaterial';
 
 installFakeSite({});
 initPageTranslations(narrationTexts);
@@ -306,21 +308,41 @@ it('asks for a prediction in a comparison without captions', async () => {
   }
 });
 
-it('keeps the effect of a fault from screen readers, and a later fault off the leader bar', async () => {
-  const tab = await openTab();
-  tab.app.session.seekUs(500_000);
-  present(tab);
-  const readNodes = () => /<ul.*?<\/ul>/.exec(render(tab, StageTextAlternative))![0];
-  const nodes = readNodes();
-  partition(tab);
-  expect(readNodes()).toBe(nodes);
-  for (const isTold of [false, true]) {
-    for (const view of [StageTextAlternative, PresentationBar])
-      expect(/(<p>|aria-valuetext=")[^<"]*No working leader/.test(render(tab, view))).toBe(isTold);
-    press(tab);
-  }
-  const marker = /<g [^>]*data-tip="The network/;
-  expect(render(tab, PresentationBar)).toMatch(marker);
-  await pressTimes(tab, 'back', 3);
-  expect(render(tab, PresentationBar)).not.toMatch(marker);
+async function pressKey(tab: Tab, action: 'next' | 'back'): Promise<string> {
+  getPageAction(action).go(getActiveApp(tab.app), '');
+  await settle();
+  // The lesson's panel does this after each change.
+  updateLessonProgress(getActiveApp(tab.app));
+  const { at, revealed } = getLessonStore(tab.app).getState().active!;
+  return `${at}${revealed ? ' revealed' : ''}`;
+}
+
+it.each([
+  ['#lecture=five-ways', true],
+  ['#learn=bully', false],
+])('goes through %s and back without presenting, revealing answers: %s', async (url, reveals) => {
+  const tab = await openTab(url);
+  const { length } = getLessonStore(tab.app).getState().active!.loaded.scenes;
+  const places = ['0'];
+  while (places.at(-1) !== String(length) && places.length < 5 * length)
+    places.push(await pressKey(tab, 'next'));
+  const scenes = new Set(places.map((place) => parseInt(place)));
+  expect([...scenes]).toEqual(Array.from({ length: length + 1 }, (_, at) => at));
+  expect(places.some((place) => place.endsWith('revealed'))).toBe(reveals);
+  expect(parseInt(await pressKey(tab, 'back'))).toBe(length - 1);
+});
+
+it('plays an attempt at a task on, instead of discarding it', async () => {
+  const tab = await openTab('#learn=course/1-start-here');
+  await goToSceneTitled(tab, 'Safety and liveness');
+  const { at } = getLessonStore(tab.app).getState().active!;
+  tab.app.controls.act({ do: 'crash', node: 'n4' });
+  tab.app.controls.pause();
+  const { us } = tab.app.session.playhead;
+  expect(await pressKey(tab, 'next')).toBe(String(at));
+  expect(tab.app.session.playhead.us).toBeGreaterThan(us);
+});
+
+it('does not pass the screen that asks for a student’s ID', async () => {
+  expect(await pressKey(await openTab(createLessonLink(HOMEWORK)), 'next')).toBe('0');
 });

@@ -6,6 +6,8 @@ import {
   Minimize,
   NotebookText,
   PanelRight,
+  Maximize,
+  X,
 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -23,6 +25,7 @@ import { usePresenterFaults } from './usePresenterFaults';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
 import { canBranch, canRedo } from '../../state/actions/branchActions';
 import { getLessonStore } from '../../state/stores/lessonStore';
+import { enterFullscreen, exitFullscreen, isFullscreen } from './fullscreen';
 
 /** Below this page width, presentationBar.css hides the fault buttons. */
 const FAULT_BUTTONS_MIN_PX = 880;
@@ -92,7 +95,14 @@ function Items(): ReactNode {
       <PageActionMenuItem action="scenarios" />
       <PageActionMenuItem action="share" />
       <PageActionMenuItem action="notes" icon={NotebookText} />
-      <PageActionMenuItem action="present" label={t('present.leave')} icon={Minimize} />
+      {document.fullscreenEnabled && (
+        <MenuItem
+          label={t(isFullscreen() ? 'present.window' : 'present.fullscreen')}
+          icon={isFullscreen() ? Minimize : Maximize}
+          onAction={() => void (isFullscreen() ? exitFullscreen() : enterFullscreen())}
+        />
+      )}
+      <PageActionMenuItem action="present" label={t('present.leave')} icon={X} />
     </>
   );
 }

@@ -63,7 +63,8 @@ function handleClickerKey(app: App, click: ClickerAction): boolean {
   // While a node is being moved, the arrow keys and Enter control that instead.
   const isFree = moving === null;
   if (click !== 'dark' && click !== 'start' && !isFree) return false;
-  if (click !== 'start') runClickerAction(app, click);
+  if (click === 'start') void enterFullscreen();
+  else runClickerAction(app, click);
   return true;
 }
 

@@ -26,10 +26,12 @@ export async function enterFullscreen(): Promise<void> {
   }
 }
 
+export const isFullscreen = (): boolean => Boolean(document.fullscreenElement);
+
 export async function exitFullscreen(): Promise<void> {
   isLeaving = true;
   try {
-    if (document.fullscreenElement !== null) await document.exitFullscreen();
+    if (isFullscreen()) await document.exitFullscreen();
   } catch {
     // Fullscreen has already ended.
   }
@@ -55,19 +57,20 @@ function pressEscape(): void {
 }
 
 /**
- * A browser without Keyboard Lock takes Escape to leave fullscreen. This passes the key on to the page,
- * where it closes what is open, or else ends the presentation. Returns a function that stops watching.
+ * The presentation goes on when fullscreen ends. Fullscreen returns only if the user meant something
+ * else: to open the notes, or to close a dialog or menu with an Escape that the browser took.
+ * Returns a function that stops watching.
  */
 export function watchFullscreenExit(): () => void {
-  let wasFullscreen = document.fullscreenElement !== null && !isLeaving;
   const handleChange = (): void => {
-    const isFullscreen = document.fullscreenElement !== null;
-    if (wasFullscreen && !isFullscreen) {
-      if (!notesWindow.isEndingFullscreen && isPresenting()) pressEscape();
+    if (isFullscreen() || isLeaving) return;
+    const hasPopup = document.querySelector('[role=dialog], dialog[open], [role=menu]') !== null;
+    if (notesWindow.isEndingFullscreen) enterFullscreenOnNextInput();
+    else if (hasPopup) {
+      pressEscape();
       enterFullscreenOnNextInput();
-      notesWindow.isEndingFullscreen = false;
     }
-    wasFullscreen = isFullscreen;
+    notesWindow.isEndingFullscreen = false;
   };
   const listening = new AbortController();
   const { signal } = listening;

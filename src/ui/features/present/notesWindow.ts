@@ -7,7 +7,7 @@ export const NOTES_URL_PARAM = 'notes';
 interface NotesWindow {
   /** Names the window and its channel. */
   id?: string;
-  /** Opening a popup makes browsers exit fullscreen, which must not end presentation mode. */
+  /** Opening a popup makes browsers exit fullscreen, which then has to be restored. */
   isEndingFullscreen?: boolean;
 }
 

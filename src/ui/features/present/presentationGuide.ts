@@ -4,6 +4,7 @@ import { presentationStore } from '../../state/stores/presentationStore';
 import { undoRewind } from './lecturePlace';
 import { advancePresentation, stepPresentationBack } from './presentationNavigation';
 import { getHeldStatus, readPresentedCaption } from './presentedRun';
+import { exitFullscreen, isFullscreen } from './fullscreen';
 
 export const presentationGuide: GuideLayer = (below) => ({
   ...below,
@@ -17,6 +18,7 @@ export const presentationGuide: GuideLayer = (below) => ({
     const { view, time } = app.stores;
     const hasLoop = time.getState().loop !== time.getInitialState().loop;
     if (hasLoop || view.getState().panel !== null) below.escape(app);
+    else if (isFullscreen()) void exitFullscreen();
     else app.modes.togglePresentation(app);
   },
   getFaultRule: (app) => (below.getFaultRule(app) === 'attempt' ? 'attempt' : 'offScript'),

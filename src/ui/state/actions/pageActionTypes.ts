@@ -23,8 +23,8 @@ export interface PageAction extends KeyBindings {
   /** Runs the action. `binding` is the key that was pressed, if any. */
   readonly go: (app: App, binding: string) => void;
   /**
-   * Hides the action from the command palette, because the action needs a selection or the palette
-   * already lists it for each node or link.
+   * Hides the action from the command palette, because the action needs a selection, is a remote's key,
+   * or the palette already lists it for each node or link.
    */
   readonly unlisted?: true;
   /** True if the action does not concern the open run, so that it also works while the run is hidden. */

@@ -121,6 +121,9 @@ export function restartLesson(app: App): void {
   if (active !== null) void openScene(app, { ...active, tried: {}, responses: {} }, 0);
 }
 
+const createGuide: ActiveLesson['createGuide'] = (active) =>
+  createLessonGuide(active, { goTo: goToLessonScene, goToPrevious: goToPreviousScene });
+
 interface OpenSceneOptions {
   /**
    * If the learner opened this lesson scene to review an answer, the index of the scene with that
@@ -148,7 +151,7 @@ async function openScene(
     ...fresh,
     revealed: false,
     describeLayout: describeSceneLayout,
-    createGuide: createLessonGuide,
+    createGuide,
     loaded,
     instance,
     id,

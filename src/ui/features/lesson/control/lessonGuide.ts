@@ -6,9 +6,11 @@ import { getLessonAsWritten, isAwaitingAnswer } from '../../../state/stores/less
 import { isKeyWithheld } from '../../../state/stores/ownHomework';
 import { isHomework } from './sceneDisplayRules';
 import { getRunEndUs } from '../../../../scenario/editing/commandTimeShift';
+import { createLessonRemote } from './lessonRemote';
+import type { SceneNavigation } from './lessonRemote';
 
 export const createLessonGuide =
-  (active: ActiveLesson): GuideLayer =>
+  (active: ActiveLesson, navigation: SceneNavigation): GuideLayer =>
   (below): Guide => {
     const { loaded, at, phase, run, response, isNarrated } = active;
     const scene = loaded.lesson.scenes[at];
@@ -40,6 +42,7 @@ export const createLessonGuide =
         const { untilMs } = run.scene.scenario;
         return { ...endless, ...(untilMs !== undefined && { untilMs }) };
       },
+      ...createLessonRemote(active, below, navigation),
       getFaultRule: ({ session }) => {
         const hasTimeLeft = session.playhead.us < (getRunEndUs(session.scenario) ?? Infinity);
         return isSolving && hasTimeLeft ? 'attempt' : 'offScript';

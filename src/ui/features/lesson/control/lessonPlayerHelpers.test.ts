@@ -20,6 +20,9 @@ import { runGuide } from '../../../state/guides/runGuide';
 const strong = (text: string): readonly string[] =>
   splitBoldText(text).map((part) => (part.strong ? `<${part.text}>` : part.text));
 
+const createGuide = (active: ActiveLesson) =>
+  createLessonGuide(active, { goTo: () => undefined, goToPrevious: () => undefined });
+
 describe('lesson text', () => {
   it('is bold between pairs of double asterisks and otherwise unchanged', () => {
     expect(strong('Half is **not** a **majority**.')).toEqual([
@@ -107,7 +110,7 @@ describe('after a command', () => {
     phase,
     run: null,
     onStage: null,
-    createGuide: createLessonGuide,
+    createGuide,
     instance: null,
     response: null,
     questionIndex: null,
@@ -119,8 +122,7 @@ describe('after a command', () => {
     responses: {},
     loaded: { lesson: { v: 1, title: 'x', scenes }, scenes: [] },
   });
-  const plays = (one: ActiveLesson): boolean =>
-    createLessonGuide(one)(runGuide).afterFault === 'play';
+  const plays = (one: ActiveLesson): boolean => createGuide(one)(runGuide).afterFault === 'play';
 
   it('playback continues in an unsolved task', () => {
     expect(plays(createActiveLesson(1, 'stands'))).toBe(true);
@@ -142,6 +144,6 @@ describe('lesson file detection', () => {
 it('does not say why a task’s cluster is stuck before the learner has tried', () => {
   const loaded = { lesson: { scenes: [{ task: {} }] } };
   const isHidden = (phase: string): boolean =>
-    createLessonGuide({ loaded, at: 0, phase } as never)(runGuide).hidesStuckWarning;
+    createGuide({ loaded, at: 0, phase } as never)(runGuide).hidesStuckWarning;
   expect(['stands', 'plays'].map(isHidden)).toEqual([true, false]);
 });

@@ -25,6 +25,7 @@ import {
   presentationStore,
 } from '../../../state/stores/presentationStore';
 import { getLessonStore } from '../../../state/stores/lessonStore';
+import { isRemoteKey } from '../../../lib/keyboardShortcuts';
 
 /** The actions that each run of a task had when this tab last saved it. */
 const savedCommands = new WeakMap<Scenario, readonly Command[]>();
@@ -97,7 +98,7 @@ export function useNoPresentation(isStudent: boolean): void {
   }, [isStudent]);
 }
 
-/** While `isWithheld`, closes the inspector, which includes Steps, and turns off the page's shortcuts. */
+/** While `isWithheld`, closes the inspector, which includes Steps, and turns off all shortcuts but a remote's. */
 export function useWithheldRun(isWithheld: boolean): void {
   const app = useApp();
   useEffect(() => {
@@ -107,7 +108,9 @@ export function useWithheldRun(isWithheld: boolean): void {
       if (stores.view.getState().panel !== null) stores.view.setState({ panel: null });
     };
     // Shortcuts are bound on the window, so they never see an event that stops at the document.
-    const stopShortcut = (event: KeyboardEvent): void => event.stopPropagation();
+    const stopShortcut = (event: KeyboardEvent): void => {
+      if (!isRemoteKey(event.key)) event.stopPropagation();
+    };
     getLessonStore(app).setState({ isExploring: false });
     closePanels();
     const unsubscribe = stores.view.subscribe(closePanels);
