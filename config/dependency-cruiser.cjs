@@ -402,6 +402,20 @@ const UI_LAYERS = {
 
 const uiLayer = (name) => `^src/ui/${name}/`;
 
+/** What says which feature leads through the run. It is in no object that shared code can reach. */
+const FEATURE_STORES = [
+  '^src/ui/state/stores/(lesson|quiz|presentation)Store\\.ts$',
+  '^src/ui/state/context/lessonLayout\\.ts$',
+];
+
+/** The features themselves, their pages, and what composes them. */
+const FEATURE_STORE_READERS = [
+  '^src/ui/features/(lesson|lesson-editor|present|quiz)/',
+  '^src/ui/pages/(learn|teach)/',
+  uiLayer('app'),
+  '^src/ui/state/guides/guideStore\\.ts$',
+];
+
 const uiRules = [
   ...Object.entries(UI_LAYERS).map(([name, allowed]) => ({
     name: `ui-layer-${name}`,
@@ -416,6 +430,13 @@ const uiRules = [
     severity: 'error',
     from: { path: '^src/ui/pages/([^/]+)/' },
     to: { path: uiLayer('pages'), pathNot: '^src/ui/pages/$1/' },
+  },
+  {
+    name: 'ui-ask-the-guide',
+    comment: 'Shared code asks `App.guide`, and not whether a lesson, quiz or presentation runs.',
+    severity: 'error',
+    from: { path: '^src/ui/', pathNot: [...FEATURE_STORE_READERS, ...FEATURE_STORES] },
+    to: { path: FEATURE_STORES, dependencyTypesNot: ['type-only'] },
   },
   {
     name: 'ui-no-folder-cycle',

@@ -135,6 +135,20 @@ const otherCases: Case[] = [
   ['ui/root.ts', createImport('ui/x.ts', 'main'), 'no-entry-point-import'],
   ['ui/features/stage/parent.ts', `import { a } from './child/a';`, 'ui-no-subfolder-import'],
   ['ui/pages/teach/other.ts', `import { a } from '../learn/a';`, 'ui-pages-are-independent'],
+  ...['lesson', 'quiz', 'presentation'].flatMap((name): Case[] => {
+    const store = `ui/state/stores/${name}Store`;
+    const importStore = (file: string, rule: string | null): Case => [
+      file,
+      createImport(file, store),
+      rule,
+    ];
+    return [
+      [`${store}.ts`, 'export const a = 1;', null],
+      importStore(`ui/features/caption/${name}.ts`, 'ui-ask-the-guide'),
+      importStore(`ui/state/player/${name}.ts`, 'ui-ask-the-guide'),
+      importStore(`ui/features/present/${name}.ts`, null),
+    ];
+  }),
   ['ui/state/stores/hook.ts', `import { a } from 'react';`, 'ui-stores-without-react'],
   ['ui/app/sheet.css', '', null],
   ['export/styled.ts', `import css from '../ui/app/sheet.css?raw';`, 'imports-export'],
