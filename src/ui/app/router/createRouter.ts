@@ -144,13 +144,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
         pageStore.setState({ dialog: null });
       }
     }
-    if (next !== before) {
-      const mode = before.mode.getState();
-      before.mode.send({ type: 'hide', cause });
-      const { resume } = getLessonStore(before).getState();
-      if (resume && isLessonMode(mode) && mode.page === 'learn' && mode.url === null)
-        leftLesson = { url: shownUrl, resume };
-    }
+    if (next !== before) before.mode.send({ type: 'hide', cause });
     shown.setState(id);
     pageStore.setState({ index, loadError: null });
     acceptUrl();
@@ -238,12 +232,21 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     return navigate(parseRunRoute(savedRun), { showsCode: false });
   };
 
+  /** A lesson offers to resume while it is left, whether for another page or for another lesson. */
+  const rememberLeftLessons = (): void =>
+    void getLessonStore(apps.learn).subscribe(({ resume }, before) => {
+      const mode = apps.learn.mode.getState();
+      if (resume && resume !== before.resume && isLessonMode(mode) && mode.url === null)
+        leftLesson = { url: branchStore().getState()?.url ?? shownUrl, resume };
+    });
+
   const openFirstUrl = async (): Promise<void> => {
     const { simulate } = apps;
     const plays = !prefersReducedMotion();
     if (savedPage.run !== undefined && readRoute().kind === 'start')
       writePageUrl('replace', savedPage.run);
     listenForNavigation(() => void followUrl());
+    rememberLeftLessons();
     autosave.start();
     if (readRoute().kind === 'start') {
       simulate.stores.player.setState({ playing: plays });

@@ -7,7 +7,7 @@ import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 import { isInBranch, partition } from '../testing/branchChecks';
-import { createLessonLink, LESSON, RUN } from '../testing/modeWalkMaterial';
+import { createLessonLink, LESSON, RUN, HOMEWORK } from '../testing/modeWalkMaterial';
 import { getLessonStore } from '../../state/stores/lessonStore';
 
 installFakeSite({ 'week.json': JSON.stringify(LESSON) });
@@ -80,4 +80,12 @@ it('Back returns to a lesson from a file, and Simulate keeps its run', async () 
   await tab.app.modes.showPage('teach').then(settle);
   await tab.goBack();
   expect([getScene(tab), tab.app.router.apps.simulate.session.scenario.nodes]).toEqual([4, 7]);
+});
+
+it('Back returns to a lesson from a file that homework has replaced', async () => {
+  const tab = await openTab();
+  await Promise.all([openLessonFromJsonText(tab.app, JSON.stringify(LESSON)), settle()]);
+  await tab.goTo(createLessonLink(HOMEWORK));
+  await tab.goBack();
+  expect(tab.app.guide.getState().place?.name).toBe(LESSON.title);
 });
