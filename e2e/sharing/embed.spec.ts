@@ -102,6 +102,8 @@ test(
     ]);
     await expect(region).toContainText('At 600 ms');
     await expect(embed.play).toBeVisible();
+    await page.keyboard.press('PageUp');
+    await expect(region).not.toContainText('At 600 ms');
 
     await open(`${link}&controls=no`);
     await expect(embed.play).toBeVisible();
