@@ -21,6 +21,7 @@ import type {
   LeaderBarLayout,
 } from './leaderBarTypes';
 import { ROUND_US } from '../../narration/rounds/rounds';
+import { getKeyEvents } from '../../narration/key-events/keyEventList';
 
 /** The leader bar's initial time span, which doubles whenever the run reaches its end. */
 export const INITIAL_LEADER_BAR_SPAN_US = 500_000;
@@ -67,9 +68,13 @@ export function buildLeaderBarLayout(
   markersUntilUs = Infinity,
 ): LeaderBarLayout {
   const x: TimeToPixelScale = (us) => (Math.min(us, spanUs) / spanUs) * widthPx;
-  const markers = getKeyEventMarkers(run).filter(
-    ({ kind, us }) => us <= markersUntilUs && LEADER_BAR_SYMBOLS.includes(kind),
-  );
+  const keyEvents = getKeyEvents(run).all;
+  const markers = getKeyEventMarkers(run).flatMap((marker, at) => {
+    if (marker.us > markersUntilUs || !LEADER_BAR_SYMBOLS.includes(marker.kind)) return [];
+    // Where the future is hidden, the latest fault does not say what it leads to.
+    const phrase = marker.us === markersUntilUs && keyEvents[at]?.faultPhrase;
+    return phrase ? { ...marker, phrase } : marker;
+  });
   return {
     bar: layOutStatusBar(run, spanUs, widthPx),
     marks: groupNearbyEventMarkers(markers, x, widthPx),

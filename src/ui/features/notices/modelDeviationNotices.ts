@@ -10,10 +10,11 @@ export function watchModelDeviations(app: App): void {
     if (now.opened !== before.opened) shown.clear();
   });
   frames.on('after', () => {
-    // A branch has the secrets of the run that it covers.
-    if (getShownApp(app) !== app || getPageApp(app).guide.getState().hidesDeviations) return;
+    if (getShownApp(app) !== app) return;
     for (const { key, text, event, isRoutine } of session.deviations) {
       if (isRoutine || event >= session.playhead.event || shown.has(key)) continue;
+      // A branch has the secrets of the run that it covers.
+      if (getPageApp(app).guide.getState().hidesDeviations(app)) return;
       shown.add(key);
       showNotice({ key: 'notice.deviation', values: { text }, tone: 'watch', way: null });
     }

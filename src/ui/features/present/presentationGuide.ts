@@ -3,13 +3,14 @@ import type { GuideLayer } from '../../state/context/appContext';
 import { presentationStore } from '../../state/stores/presentationStore';
 import { undoRewind } from './lecturePlace';
 import { advancePresentation, stepPresentationBack } from './presentationNavigation';
-import { getHeldStatus, readPresentedCaption } from './presentedRun';
+import { getHeldStatus, readPresentedCaption, isPredicting } from './presentedRun';
 import { exitFullscreen, isFullscreen } from './fullscreen';
 
 export const presentationGuide: GuideLayer = (below) => ({
   ...below,
   audience: 'class',
   getCaption: (app) => below.getCaption(app) ?? readPresentedCaption(app),
+  hidesDeviations: (app) => below.hidesDeviations(app) || isPredicting(app),
   getLastShownUs: ({ playhead }) => playhead.us,
   getHeldStatus,
   next: (app) => void advancePresentation(app),

@@ -161,6 +161,8 @@ export function readPresentedCaption(app: App): GuidedCaption | undefined {
   return { text: prefix + formatCaptionText(session, caption, say, MAX_CAPTION_CHARS), prompt };
 }
 
+export const isPredicting = (app: App): boolean => listFreshFaults(app).length > 0;
+
 export function getHeldStatus(app: App): ClusterStatus | undefined {
   const { session: run } = app;
   const [fault] = listFreshFaults(app);

@@ -16,7 +16,7 @@ export const runGuide: Guide = {
   isAsking: false,
   isSilent: false,
   hidesStuckWarning: false,
-  hidesDeviations: false,
+  hidesDeviations: () => false,
   getLastShownUs: () => Infinity,
   getHeldStatus: () => undefined,
   ownsRun: false,

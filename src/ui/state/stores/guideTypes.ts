@@ -50,8 +50,8 @@ interface Secrets<App> {
   /** Nothing explains the run, and playback does not wait for reading. */
   readonly isSilent: boolean;
   readonly hidesStuckWarning: boolean;
-  /** Hides the notices that say where the model differs from the real system. */
-  readonly hidesDeviations: boolean;
+  /** Holds back the notices that say where the model differs from the real system. */
+  readonly hidesDeviations: (app: App) => boolean;
   /** Later steps and markers are hidden, even if they have been played. */
   readonly getLastShownUs: (run: RunView) => Micros;
   /** While the effect of a fault is being predicted, returns the status from before the fault. */

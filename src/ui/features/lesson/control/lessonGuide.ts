@@ -31,7 +31,7 @@ export const createLessonGuide =
       isSilent,
       // A scene is expected to end, and the warning could solve a task that is still untried.
       hidesStuckWarning: !hasTask || phase === 'opens' || phase === 'stands',
-      hidesDeviations: true,
+      hidesDeviations: () => true,
       ownsRun: true,
       isOpening: phase === 'opens',
       start: run?.from,
