@@ -12,6 +12,7 @@ import { countUserActions } from '../support/countUserActions';
 import { tabTo } from '../support/keyboardFocus';
 import { LessonEditorPage } from '../support/lessonEditorPageObject';
 import { LESSON_END_HEADING, LessonPage } from '../support/lessonPageObject';
+import { getBox } from '../support/geometry';
 import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import type { SpeakerNotesPage } from '../support/presentationPageObject';
@@ -311,3 +312,23 @@ test(
     await expect(student.panel).toContainText('1 of 1');
   },
 );
+
+test('on a small projector, nodes are large and their buttons work', FULL, async ({ page }) => {
+  await page.setViewportSize(TABLET);
+  const conclave = await openRun(page, '#lecture=five-ways&scene=13');
+  const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
+  await expect(lesson.text).toBeVisible();
+  await presentation.enter();
+  for (const id of ['3', '32', '5', '6', '12', '80']) {
+    await conclave.node(id).click();
+    await conclave.toolbar(id).getByRole('button', { name: 'Crash' }).click({ trial: true });
+  }
+
+  await presentation.choose('Go to scene');
+  await page.getByRole('menuitemradio', { name: 'Five clusters, one fault' }).click();
+  const picture = page.getByRole('region', { name: 'Bully', exact: true }).locator('.stage-svg');
+  const { width, height } = await getBox(picture);
+  expect(width).toBeGreaterThan(180);
+  expect(height / width, 'a round picture fills a square').toBeCloseTo(1, 0);
+  expect((await presentation.findClippedTextsUntil(LESSON_END_HEADING)).clipped).toEqual([]);
+});

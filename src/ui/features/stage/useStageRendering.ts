@@ -113,9 +113,15 @@ function getCurrentView(
   };
 }
 
-/** A bare drawing in a narrower column is scaled down, so that its nodes do not touch. */
-const BARE_WIDTH_PX = 200;
+/** A bare drawing shrinks in a narrower column, so that its nodes do not touch, and grows only if both sides allow. */
+const [BARE_WIDTH_PX, BARE_HEIGHT_PX] = [200, 165];
 const MIN_BARE_SCALE = 0.7;
+
+const fitBareDrawing = ({ clientWidth, clientHeight }: Element): number =>
+  Math.min(
+    Math.max(MIN_BARE_SCALE, clientWidth / BARE_WIDTH_PX),
+    Math.max(1, clientHeight / BARE_HEIGHT_PX),
+  );
 
 /** Paints on every frame. Returns a function that stops painting. */
 function startPainting(
@@ -129,9 +135,7 @@ function startPainting(
 ): () => void {
   const { session, frames, stores, guide } = app;
   const measure = (): void => {
-    const fit = mutable.isBare
-      ? Math.max(MIN_BARE_SCALE, svg.clientWidth / BARE_WIDTH_PX)
-      : Infinity;
+    const fit = mutable.isBare ? fitBareDrawing(svg) : Infinity;
     const unit = Math.min(fit, getStageScale(svg.clientWidth, guide.getState().isProjected));
     mutable.unit = unit;
     mutable.width = svg.clientWidth / unit;
