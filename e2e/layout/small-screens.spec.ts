@@ -169,8 +169,12 @@ test.describe('on a phone', () => {
     });
 
     await test.step('a longer caption does not shift the layout', async () => {
-      const getPosition = async (): Promise<readonly number[]> =>
-        Object.values(await conclave.getNodeCenter('n1')).map(Math.round);
+      const getPosition = async (): Promise<readonly number[]> => {
+        // A notice has a row of its own.
+        await closeNotices(conclave);
+        const { x, y } = (await measureCluster(page)).nodes[0]!;
+        return [x, y].map(Math.round);
+      };
       const before = await getPosition();
       for (let presses = 0; presses < 12; presses += 1) {
         await new PlaybackControls(conclave).nextStep.tap();
@@ -237,9 +241,7 @@ test.describe('on a phone', () => {
         await expect(menus.menu('n1')).toBeHidden();
         await page.keyboard.press('h');
         const notice = await getBox(new FirstScreen(conclave).notice('already up'));
-        expect(notice.x).toBeGreaterThan(
-          getRight(await getBox(new PlaybackControls(conclave).nextStep)),
-        );
+        expect(getBottom(notice)).toBeLessThanOrEqual((await getBox(conclave.stage)).y);
       },
     );
   }

@@ -31,7 +31,7 @@ const ROOMY = {
   share: 0.46,
 };
 /** A lesson's question may need the logs, so they take room from the cluster before they are left out. */
-const TIGHT = { ...ROOMY, votesWidth: 160, clusterWidth: 290, clusterHeight: 140, cellWidth: 19 };
+const TIGHT = { ...ROOMY, votesWidth: 152, clusterWidth: 290, clusterHeight: 140, cellWidth: 19 };
 const HALVED = { ...TIGHT, clusterWidth: 140, share: 0.55 };
 
 interface GridShape {

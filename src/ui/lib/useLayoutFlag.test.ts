@@ -49,3 +49,13 @@ it('sets exactly the layout flags that the style sheets read', () => {
   expect(flags).toContain('quiz-step');
   expect(findAll('.css', /(?<=\[data-shows-)[\w-]+/g)).toEqual(flags);
 });
+
+it('keeps the rules of the page out of the features that fill its slots', () => {
+  const inSlots = /features.(lesson|present|quiz|notices|caption|branch|steps)\b(?!-).*\.css$/;
+  const sheets = files.filter((file) => inSlots.test(file));
+  expect(sheets.length).toBeGreaterThan(10);
+  const pageRule = /\.(app|page|page__\w+|caption-row)\b|\[data-(grid|shows)/;
+  expect(sheets.filter((file) => pageRule.test(readFileSync(join(SOURCE, file), 'utf8')))).toEqual(
+    [],
+  );
+});

@@ -71,6 +71,7 @@ it('gives up the navigation where its room is needed', () => {
 
 it('shrinks the top bar where height is scarce', () => {
   expect(list('topBar', {})).toBe('shared row shared row row');
+  expect(list('topBar', { isBranch: true })).toBe('buttons row buttons row row');
   expect(list('topBar', { activity: 'list' })).toBe('row row row row row');
   expect(list('topBar', { activity: 'comparison' })).toBe('buttons buttons buttons row row');
   expect(list('topBar', EXPLORED)).toBe('menu menu menu row row');

@@ -112,7 +112,9 @@ function chooseTopBar(state: PageState, hasPanel: boolean): PageLayout['topBar']
     return activity === 'comparison' && size.width !== 'phone' ? 'menu' : 'heading';
   if (activity === 'comparison') return 'buttons';
   const isLow = size.height === 'short' || size.height === 'low';
-  return activity === 'run' && (hasPanel || isLow) ? 'shared' : 'row';
+  if (activity !== 'run' || !(hasPanel || isLow)) return 'row';
+  // The bar of a branch already names the run.
+  return state.isBranch ? 'buttons' : 'shared';
 }
 
 function chooseNotices({ activity, panel, size }: PageState): PageLayout['notices'] {

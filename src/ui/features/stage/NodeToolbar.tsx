@@ -60,9 +60,11 @@ function positionToolbar(
   if (!scene.nodes.some((one) => one.id === id)) return;
   const anchor = createNodePopoverAnchor(scene, id);
   const narrow = width < NARROW_PX;
+  const frame = bar.closest('.stage-frame')!.getBoundingClientRect();
+  const roomBelow = ((window.innerHeight - frame.bottom) * scene.height) / frame.height;
   const bounds = {
     width,
-    height: scene.height + (narrow ? BELOW_PX : 0),
+    height: scene.height + (narrow ? Math.min(BELOW_PX, Math.max(0, roomBelow)) : 0),
   };
   let best: (PopoverPosition & { readonly name: string }) | null = null;
   // An audience has to read what the presenter chooses. On a phone, the icons have labels.
