@@ -44,7 +44,11 @@ export function usePageState(): PageState {
   const panel = usePanel();
   const scene = useStore(
     getLessonStore(app),
-    useShallow(({ active }) => active?.describeLayout?.(active, isPresenting) ?? null),
+    useShallow(({ active, isChangingId }): PageState['scene'] =>
+      isChangingId
+        ? { kind: 'still', fillsPage: true }
+        : (active?.describeLayout?.(active, isPresenting) ?? null),
+    ),
   );
   const isBranch = useStore(app.stores.branch, (branch) => branch !== null);
   const isCovered = activity === 'list' || activity === 'error';

@@ -65,8 +65,6 @@ export interface ActiveLesson {
   readonly isNarrated?: boolean;
   /** Supplied by the player, so that the page does not load the rules of lessons. */
   readonly describeLayout?: (active: ActiveLesson, isPresented: boolean) => SceneLayout;
-  /** True while a student corrects the ID of their homework. */
-  readonly isChangingId?: boolean;
   /** Comes with the lesson player, which loads lazily. */
   readonly createGuide: (active: ActiveLesson) => StoredGuideLayer;
   /**
@@ -113,6 +111,8 @@ export interface LessonState {
   readonly active: ActiveLesson | null;
   /** True if the learner has switched from the simplified lesson layout to the full page. */
   readonly isExploring: boolean;
+  /** True while a student corrects the ID of their homework. */
+  readonly isChangingId?: boolean;
   /** Reopens the lesson that the user left for another page. Null if Learn last showed a list. */
   readonly resume: (() => void) | null;
   /** Whether the lesson editor is open. Only Simulate has one. */

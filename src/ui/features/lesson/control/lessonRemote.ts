@@ -3,10 +3,9 @@ import type { App, Guide } from '../../../state/context/appContext';
 import { isLessonMode } from '../../../state/modes/modeTransitions';
 import { isAtRunEnd } from '../../../state/player/isAtRunEnd';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
-import { isAwaitingAnswer } from '../../../state/stores/lessonStore';
+import { getLessonStore, isAwaitingAnswer } from '../../../state/stores/lessonStore';
 import { playPastQuestion, setAnswerRevealed } from './sceneAnswers';
 import { isHomework, isPractice, isRunWithheld, isStillPicture } from './sceneDisplayRules';
-import { asksForStudentId } from './sceneLayout';
 import { updateLessonProgress } from './sceneProgress';
 
 /** The lesson controller supplies these. */
@@ -52,11 +51,14 @@ export function createLessonRemote(
   below: Guide,
   { goTo, goToPrevious }: SceneNavigation,
 ): Pick<Guide, 'next' | 'back'> {
-  const { at, loaded, phase, questionIndex, run } = active;
-  const isWaiting = (): boolean => phase === 'opens' || asksForStudentId(active);
+  const { at, loaded, instance, phase, questionIndex, run } = active;
+  const isWaiting = (app: App): boolean =>
+    phase === 'opens' ||
+    instance?.key === null ||
+    getLessonStore(app).getState().isChangingId === true;
   return {
     next(app) {
-      if (isWaiting()) return;
+      if (isWaiting(app)) return;
       const { moving, playing } = app.stores.player.getState();
       if (moving) return app.controls.finishAnimation();
       if (isAttempting(app, active) && !isAtRunEnd(app.session))
@@ -67,7 +69,7 @@ export function createLessonRemote(
       if (questionIndex !== null || at < last) goTo(app, questionIndex ?? at + 1);
     },
     back(app) {
-      if (isWaiting()) return;
+      if (isWaiting(app)) return;
       if (isAttempting(app, active) && app.session.playhead.us > (run?.from?.us ?? 0))
         return below.back(app);
       if (questionIndex !== null) goTo(app, questionIndex);

@@ -15,12 +15,9 @@ const MAX_BRIEF_WORDS = 45;
 export const hasGivensOnSlide = (active: ActiveLesson): boolean =>
   needsGivens(active) && !active.loaded.lesson.scenes[active.at]?.shortSay;
 
-export const asksForStudentId = ({ instance, isChangingId }: ActiveLesson): boolean =>
-  instance?.key === null || isChangingId === true;
-
 export function fillsPage(active: ActiveLesson): boolean {
   const { scenes, end } = active.loaded.lesson;
-  if (active.at < scenes.length) return asksForStudentId(active) || isSheetShown(active);
+  if (active.at < scenes.length) return active.instance?.key === null || isSheetShown(active);
   return isHomework(active) || end !== undefined;
 }
 

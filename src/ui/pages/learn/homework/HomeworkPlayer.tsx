@@ -1,6 +1,7 @@
 /** Plays homework: the student's ID, the scenes without feedback, and the submission. */
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { homeworkPlayerTexts } from '../../../../i18n/en/learn/homeworkPlayer';
@@ -20,7 +21,7 @@ import type { AttemptProps } from '../../../features/lesson/player/RetryButton';
 import { RetryButton } from '../../../features/lesson/player/RetryButton';
 import { useAttemptReport } from '../../../features/lesson/player/useAttemptReport';
 import { LessonHeader } from '../../../features/lesson/player/LessonHeader';
-import { asksForStudentId, fillsPage } from '../../../features/lesson/control/sceneLayout';
+import { fillsPage } from '../../../features/lesson/control/sceneLayout';
 import { ExploreButton } from '../../../features/lesson/player/ExploreControl';
 import { LessonText } from '../../../features/lesson/player/LessonText';
 import type { QuestionProps } from '../../../features/lesson/player/SceneBody';
@@ -55,15 +56,14 @@ interface Props {
 
 export function HomeworkPlayer({ activeLesson }: Props): ReactNode {
   const { t } = useTranslation();
-  const app = useApp();
-  const setChangingId = (isChangingId: boolean): void =>
-    getLessonStore(app).setState(({ active }) => ({
-      active: active && { ...active, isChangingId },
-    }));
+  const store = getLessonStore(useApp());
+  const isChangingId = useStore(store, (state) => state.isChangingId === true);
+  const setChangingId = (isOn: boolean): void => store.setState({ isChangingId: isOn });
+  useEffect(() => () => store.setState({ isChangingId: false }), [store]);
   const { loaded, at, instance, isNarrated = false } = activeLesson;
   const scene = loaded.lesson.scenes[at];
-  const asksForId = asksForStudentId(activeLesson);
-  const isFullPage = fillsPage(activeLesson);
+  const asksForId = instance?.key === null || isChangingId;
+  const isFullPage = asksForId || fillsPage(activeLesson);
   const isWithheld = isFullPage || isRunWithheld(activeLesson);
   const root = useFocusOnNext(activeLesson);
   const report = useAttemptReport(activeLesson);
