@@ -24,7 +24,7 @@ test('a question, its answers and its logs are in view together', FULL, async ({
   }
 
   await test.step('a notice and the buttons of a node cover no control', async () => {
-    await page.keyboard.press('ArrowRight');
+    await page.keyboard.press('h');
     await expect(conclave.notices.getByRole('paragraph')).toBeVisible();
     expect(await findCoveredElements(page)).toEqual([]);
     for (const id of ['n3', 'n4']) {

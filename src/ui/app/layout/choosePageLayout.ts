@@ -1,4 +1,4 @@
-/** Decides the layout of every page. The style sheets in `grids/` only draw the result. */
+/** Decides the layout of every page. `grids.css` and the other grid style sheets only draw the result. */
 import type { PageSize } from '../../lib/pageWidth';
 import type { SceneLayout } from '../../state/stores/lessonStore';
 
