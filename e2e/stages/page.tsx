@@ -1,7 +1,7 @@
 /** A test page with two cluster views, each with its own run, leader bar and playback controls. */
 import '../../src/styles/theme.css';
 import '../../src/ui/app/layout/captionSlot.css';
-import '../../src/ui/app/layout/grids/grids.css';
+import '../../src/ui/app/layout/grids.css';
 import '../../src/styles/leaderBar.css';
 import type { ReactNode } from 'react';
 import { createRoot } from 'react-dom/client';

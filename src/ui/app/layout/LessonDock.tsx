@@ -6,7 +6,7 @@ import { LessonPlayerPanel } from '../../features/lesson/player/LessonPlayerPane
 import { isHomework, isStudentHomework } from '../../features/lesson/control/sceneDisplayRules';
 import { useApp, useGuide } from '../../state/context/appContext';
 import { getLessonStore } from '../../state/stores/lessonStore';
-import './grids/lessonGrids.css';
+import './lessonGrids.css';
 
 export function LessonDock(): ReactNode {
   const active = useStore(getLessonStore(useApp()), (state) => state.active);
