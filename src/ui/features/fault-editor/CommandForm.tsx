@@ -39,7 +39,7 @@ function Field({ record, field, onRefused }: FieldProps): ReactNode {
   const { params, presentation } = session.algorithm;
   const param = field.path[0] === 'params' && params.find((one) => one.name === name);
   const label = param
-    ? getParamLabel(param, presentation.texts)
+    ? getParamLabel(param, presentation.texts.en)
     : t(`faultEditor.field.${name}`, { defaultValue: name });
   const apply = (next: Json): string | null => {
     const edited = setCommandField(record.command, field, next);
