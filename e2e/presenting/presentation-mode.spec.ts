@@ -100,6 +100,8 @@ test(
     });
 
     await test.step('a remote moves through the important steps, and the other shortcuts still work', async () => {
+      // Each press then arrives at once, so the loop cannot press once too often.
+      await page.emulateMedia({ reducedMotion: 'reduce' });
       await presentation.enter();
       const old = await conclave.leader();
       await page.keyboard.press('c');

@@ -95,6 +95,10 @@ const NO_MAJORITY: Scenario = {
 const N3_WINS = /n3 (leads|is the (leader|coordinator)|becomes|wins)|leader: n3/i;
 const CANNOT_ELECT = /no leader can|cannot (elect|win|be elected)|majority/i;
 
+const CUT_OFF: Scenario = {
+  ...RAFT,
+  commands: [{ atMs: 500, do: 'partition', groups: [['n4', 'n5'], ['rest']] }],
+};
 const CONSUL: Scenario = { v: 2, algorithm: 'consul', nodes: 2 };
 const LOST_LOCK: Scenario = {
   ...CONSUL,
@@ -167,6 +171,12 @@ const ROUNDS: Question = {
 const QUESTIONS: Readonly<Record<string, Question>> = {
   'a lesson': LESSON,
   'a presented lesson': presented(LESSON),
+  'a lesson that asks right after a fault': {
+    open: () => openScene({ ...WHO_WINS, scenario: CUT_OFF, from: { atMs: 500 } }),
+    answer: /loses its majority/,
+    reveal: playScene,
+    askAgain: retryScene,
+  },
   'a task with a stuck cluster': {
     askAgain: retryScene,
     open: () =>

@@ -9,7 +9,7 @@ import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { RunStep } from '../../../narration/steps/stepList';
 import { Button } from '../../components/Button';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
-import { useApp } from '../../state/context/appContext';
+import { useApp, useGuide } from '../../state/context/appContext';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { AppliedRule } from '../rules/AppliedRule';
 import type { Card } from './buildCard';
@@ -54,10 +54,11 @@ function Explanation({ card }: { readonly card: Card }): ReactNode {
   const { t } = useTranslation();
   const say = usePhraseFormatter(useApp().session.algorithm);
   const { rule, caption, output, questions } = card;
+  const isAsking = useGuide((guide) => guide.isAsking);
   return (
     <div className="step-card__explanation">
       <div className="step-card__rule">
-        {caption && (
+        {caption && !isAsking && (
           <p className="step-card__caption">
             <GlossaryText text={say(caption)} />
           </p>

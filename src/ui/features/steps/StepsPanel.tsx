@@ -55,7 +55,8 @@ export function StepsPanel(): ReactNode {
   useSessionTick();
   const { filter, editedCommand } = useStore(stores.steps);
   const isPresented = useGuide(({ isProjected }) => isProjected);
-  const hidesFuture = useGuide(({ getLastShownUs }) => getLastShownUs)(session) < Infinity;
+  const hidesFuture =
+    useGuide(({ getLastShownUs }) => getLastShownUs)(session) <= session.playhead.us;
   const isEditing = editedCommand !== null;
   const reached = Math.max(session.furthestPlayed, isEditing ? reachLastCommand(app) : 0);
   const until = hidesFuture ? session.playhead.event : reached;

@@ -32,6 +32,7 @@ export const createLessonGuide =
       // A scene is expected to end, and the warning could solve a task that is still untried.
       hidesStuckWarning: !hasTask || phase === 'opens' || phase === 'stands',
       hidesDeviations: () => true,
+      getLastShownUs: () => (isAsking && run?.from ? run.from.us : Infinity),
       ownsRun: true,
       isOpening: phase === 'opens',
       start: run?.from,
