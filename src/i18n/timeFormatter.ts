@@ -13,7 +13,7 @@ export const MS_PER_UNIT: Readonly<Record<DurationUnit, number>> = { ms: 1, s: 1
 export interface TimeFormatter {
   /** The short name of one simulated millisecond. */
   readonly unit: 'ms' | 'delays' | 'rounds';
-  /** To 0.1 ms, so that consecutive events stay distinguishable: `812.4 ms`, `12.5 s`, `1 min 5.2 s`. */
+  /** To 0.1 ms, so that consecutive events stay distinguishable: `812.4 ms`, `12.5 s`, `1 min 5.2318 s`. */
   readonly instant: (us: Micros) => string;
   readonly duration: (us: Micros) => string;
   /** Keeps trailing zeros, so that the playback clock's width does not jitter. */
@@ -49,10 +49,10 @@ const millisecondFormatter: TimeFormatter = {
   unit: 'ms',
   instant(exactUs) {
     const us = roundToTenthMs(exactUs);
-    const rest = us % MINUTE_US;
+    if (us >= MINUTE_US)
+      return `${Math.floor(us / MINUTE_US)} min ${format((us % MINUTE_US) / 1_000_000, 4)} s`;
     const isRound = us >= SECONDS_FROM_US && us % 100_000 === 0;
-    const text = isRound ? `${rest / 1_000_000} s` : `${format(rest / 1000, 1)} ms`;
-    return us < MINUTE_US ? text : `${Math.floor(us / MINUTE_US)} min ${text}`;
+    return isRound ? `${us / 1_000_000} s` : `${format(us / 1000, 1)} ms`;
   },
   duration: (us) => formatDuration(roundToTenthMs(us) / 1000),
   clock(exactUs) {
