@@ -1,6 +1,6 @@
 /** The size of a node, and of the ID, ring and crown that it carries. */
 import { MIN_FONT_PX, estimateTextWidth } from '../fontMetrics';
-import type { LabelDetailLevel } from '../types';
+import type { Box, LabelDetailLevel, Point } from '../types';
 
 export const USUAL_NODE_RADIUS = 32;
 /** Nodes are smaller than this only where they would touch. */
@@ -12,6 +12,11 @@ const SPACING_RATIO = 0.23;
 const TIGHT_SPACING_RATIO = 0.39;
 /** The distance from a node's center to the top of its crown, in radii. */
 export const CROWN_REACH = 1.72;
+
+/** Returns the box of the crown that a node wears if it leads. */
+export function getCrownBox({ x, y }: Point, radius: number): Box {
+  return { x: x - 0.6 * radius, y: y - 1.68 * radius, w: 1.2 * radius, h: 0.68 * radius };
+}
 
 /** Returns a node's outer radius, including the timer ring drawn around it. */
 export function getNodeRadiusWithRing(nodeRadius: number): number {

@@ -7,6 +7,7 @@ import { distanceToBox, doBoxesOverlap } from '../geometry';
 import { getPathBendAt } from './messagePaths';
 import type { MessagePath, MessagePathCache } from './messagePaths';
 import { areInDifferentPartitions } from '../layout/nodeLayout';
+import { getCrownBox } from '../layout/nodeSizes';
 import type { Box, MessageDrawingData, Point } from '../types';
 
 /** One possible route for drawing a message as it travels between two nodes. */
@@ -33,6 +34,8 @@ const SAMPLE_STEP = 5;
  */
 const MIN_TRAVEL_DISTANCE = 6;
 const BISECTION_STEPS = 14;
+/** A crown may reach this far into a pill without covering its text, in px. */
+const PILL_PADDING = 5;
 /**
  * Shortened routes for avoiding other messages, as [px removed at the start, px removed at the
  * end].
@@ -277,9 +280,14 @@ export class MessageRouteFinder {
     return low;
   }
 
+  /** Any node may wear a crown, and a route must not change when one does. */
   private touches(at: Point, w: number, h: number, node: Point, margin = this.rim): boolean {
     const box = { x: at.x - w / 2, y: at.y - h / 2, w, h };
-    return distanceToBox(node, box) < margin;
+    const text = { ...box, y: box.y + PILL_PADDING, h: h - 2 * PILL_PADDING };
+    return (
+      distanceToBox(node, box) < margin ||
+      doBoxesOverlap(getCrownBox(node, this.paths.plan.nodeRadius), text)
+    );
   }
 
   /** True if the box overlaps no node or label anywhere along the route. */

@@ -16,7 +16,7 @@ import {
   doesSegmentIntersectBox,
 } from '../geometry';
 import type { NodeLayout } from '../layout/nodeLayout';
-import { CROWN_REACH, getNodeIdFontPx } from '../layout/nodeSizes';
+import { CROWN_REACH, getCrownBox, getNodeIdFontPx } from '../layout/nodeSizes';
 import type { Box, NodeLabelMark, Point } from '../types';
 import { listRimArrowTips } from '../network/watchArrows';
 
@@ -120,8 +120,8 @@ function getOffCenterPlacements(
 }
 
 /** Lists the positions that lie wholly above or below a node, and wholly to one side. */
-function getCornerPlacements(size: NodeLabelSize, gap: number): readonly Candidate[] {
-  return [-size.h - gap, gap].flatMap((dy): readonly Candidate[] => {
+function getCornerPlacements(size: NodeLabelSize, gap: number, top: number): readonly Candidate[] {
+  return [-size.h - top, gap].flatMap((dy): readonly Candidate[] => {
     const uy = Math.sign(dy) * DIAGONAL;
     return [
       createCandidate(size, { dx: gap / 2, dy, ux: DIAGONAL, uy, align: 'middle' }),
@@ -299,6 +299,15 @@ function findBestPlacement(
   return best;
 }
 
+function raiseAboveCrowns(
+  node: Point,
+  place: NodeLabelPlacement,
+  crowns: readonly Box[],
+): NodeLabelPlacement {
+  const crown = crowns.find((one) => doBoxesOverlap(one, getLabelBox(node, place)));
+  return crown === undefined ? place : { ...place, dy: crown.y - node.y - place.h };
+}
+
 /** Off the circle, a blocked label tries these other angles. */
 const LABEL_TURNS = [0, 0.5, -0.5, 1, -1, 1.6, -1.6, 2.3, -2.3, 3];
 
@@ -308,6 +317,7 @@ function placeSmallLabels(
   { plan, width, height }: PlacementContext,
   taken: Box[],
   labelWidth: number,
+  crowns: readonly Box[],
 ): ReadonlyMap<NodeId, NodeLabelPlacement> {
   const reach = plan.nodeRadius * RING_RADIUS_FACTOR + 1;
   const hasHiddenIds = ids.some((id) => getNodeIdFontPx(id, plan.nodeRadius) === 0);
@@ -316,7 +326,7 @@ function placeSmallLabels(
     for (const id of ids) {
       const node = plan.positions.get(id);
       if (places.has(id) || node === undefined) continue;
-      const place = placeSmallLabel(plan, id, labelWidth, turn);
+      const place = raiseAboveCrowns(node, placeSmallLabel(plan, id, labelWidth, turn), crowns);
       const box = getLabelBox(node, place);
       const own = hasHiddenIds ? reach : Math.max(reach, distanceToBox(node, box));
       let free = isBoxWithinBounds(box, width, height);
@@ -353,14 +363,9 @@ export function placeNodeLabels(
   const places = new Map<NodeId, NodeLabelPlacement>();
   const boxes = new Map<NodeId, Box>();
   const gap = plan.clearance + LABEL_GAP;
-  const usual = getCandidatePlacements(
-    form,
-    w,
-    h,
-    gap,
-    Math.max(gap, plan.nodeRadius * CROWN_REACH),
-  );
-  const choices = plan.narrow ? [...usual, ...getCornerPlacements(plan.label, gap)] : usual;
+  const top = Math.max(gap, plan.nodeRadius * CROWN_REACH);
+  const usual = getCandidatePlacements(form, w, h, gap, top);
+  const choices = plan.narrow ? [...usual, ...getCornerPlacements(plan.label, gap, top)] : usual;
   for (let round = 0; round < 2; round++) {
     for (const id of form === 'small' ? [] : named) {
       const node = plan.positions.get(id);
@@ -370,12 +375,18 @@ export function placeNodeLabels(
       boxes.set(id, getLabelBox(node, best));
     }
   }
+  // In a large cluster, the leaders are among the few named nodes.
+  const crowns = (plan.detail === 'dots' ? named : []).flatMap((id) => {
+    const node = plan.positions.get(id);
+    return node === undefined ? [] : getCrownBox(node, plan.nodeRadius);
+  });
   const rest = SMALL_LABEL_WIDTHS.map((one) =>
     placeSmallLabels(
       [...named, ...small].filter((id) => !places.has(id)),
       context,
       [...boxes.values()],
       one,
+      crowns,
     ),
   ).reduce((best, one) => (one.size > best.size ? one : best));
   return new Map([...places, ...rest]);
