@@ -4,6 +4,7 @@ import { Caption } from '../support/captionPageObject';
 import { ClusterAppearance, getFontSize } from '../support/clusterAppearance';
 import { ClusterView } from '../support/clusterViewPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
+import { dropFile } from '../support/dropFile';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { FirstScreen } from '../support/firstScreenPageObject';
 import { getPageOverflow, waitForPaint } from '../support/geometry';
@@ -173,3 +174,14 @@ test(
     await setSystemTheme(page, 'light');
   },
 );
+
+test('the text alternative has the logs that a question is about', FULL, async ({ page }) => {
+  const conclave = await openRun(page);
+  const scenario = { v: 2, algorithm: 'raft', nodes: 3, initial: { logs: { n2: [1, 4, 4] } } };
+  const ask = { text: 'Who wins?', answer: { type: 'node', of: 'leader' } };
+  const scene = { title: 'Logs', scenario, from: { atMs: 1 }, until: { when: 'seated' }, ask };
+  await dropFile(page, { v: 1, title: 'Logs', scenes: [scene] });
+  await expect(new TextAlternativePage(conclave.page).region).toContainText(
+    'The log of n2 ends at index 3. Terms from index 1: 1, 4, 4.',
+  );
+});

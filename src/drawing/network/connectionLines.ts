@@ -92,7 +92,7 @@ export function appendParentArrow(
  * Returns a node's successor in the ring: the one that the algorithm reports, or else the next live
  * node.
  */
-function findRingSuccessor(
+export function findRingSuccessor(
   face: Presentation,
   world: WorldView,
   topology: NodeLayoutTopology,

@@ -74,7 +74,7 @@ export interface NodeDrawingContext {
  * Returns the timer to show as a node's countdown arc. Failure detection timeouts take priority,
  * then the earliest timer.
  */
-function findCountdownTimer(node: NodeView, face: Presentation): TimerView | null {
+export function findCountdownTimer(node: NodeView, face: Presentation): TimerView | null {
   if (face.roles[node.role]?.passive) return null;
   let best: TimerView | null = null;
   let bestDetects = false;

@@ -8,7 +8,7 @@ import { findSendingHandler, getSentMessageAppearance } from '../messages/messag
 import type { LogGridLayout, LogGridMark, StageViewOptions } from '../types';
 
 /** Figure 7 of the Raft paper has 12 columns. A longer log shows its last entries. */
-const MAX_COLUMNS = 12;
+export const MAX_LOG_COLUMNS = 12;
 const MIN_COLUMNS = 4;
 const [MIN_CELL_SIZE, MAX_CELL_SIZE] = [19, 32];
 const VOTES_HEIGHT = 3 * LABEL_LINE_HEIGHT;
@@ -124,7 +124,7 @@ export function layOutLogGrid(
     Math.max(0, ...Object.values(scenario.initial?.logs ?? {}).map((log) => log.length)) +
     commands.filter(({ command }) => command.do === 'request').length;
   if (entries === 0) return null;
-  const columns = Math.max(MIN_COLUMNS, Math.min(MAX_COLUMNS, entries + 1));
+  const columns = Math.max(MIN_COLUMNS, Math.min(MAX_LOG_COLUMNS, entries + 1));
   const nameWidth = Math.max(...ids.map((id) => estimateTextWidth(id, 14, true))) + 28;
   // A zxid is wider than a term.
   const ratio = logs.unit === 'epoch' ? 1.5 : 1;
@@ -143,7 +143,7 @@ export function layOutLogGrid(
 }
 
 /** Says who has granted and who has refused a vote in the latest election. */
-function describeVotes(run: RunView): readonly string[] {
+export function describeVotes(run: RunView): readonly string[] {
   const { facts, trace, playhead } = run;
   const attempt = facts.findLast(({ fact, event }) => fact === 'attempt' && event < playhead.event);
   if (attempt?.fact !== 'attempt') return [];

@@ -22,6 +22,7 @@ import { screenReaderTexts } from '../../../i18n/en/screenReader';
 import { registerUiTranslations, useTimeFormatter } from '../../../i18n/initTranslations';
 import { describeNeighbors } from '../../lib/labels/describeNeighbors';
 import { formatStatus } from '../../lib/labels/formatStatus';
+import { describeDetails } from './describeDetails';
 import { describeRecords } from './describeRecords';
 import { getNodeSummaries } from './screenReaderNodeSummaries';
 import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
@@ -75,6 +76,8 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
   const over = !isLesson && ended?.reason !== 'held' && isAtRunEnd(session);
   const state = held ? 'heldTime' : over ? 'ended' : playing ? 'plays' : 'paused';
   const records = describeRecords(session, t, words);
+  // During playback these change too fast to be read, and would only slow down the frames.
+  const details = playing ? [] : describeDetails(session, t, words);
   return (
     <section
       className={visible ? 'twin' : 'visually-hidden'}
@@ -94,13 +97,8 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
           />
         ))}
       </ul>
-      {records.length > 0 && (
-        <ul aria-label={t('stage.twin.records')}>
-          {records.map((line, at) => (
-            <li key={at}>{line}</li>
-          ))}
-        </ul>
-      )}
+      <OptionalList label={t('stage.twin.records')} lines={records} />
+      <OptionalList label={t('stage.twin.details')} lines={details} />
       <ul aria-label={t('stage.twin.messages')}>
         {describeMessages(session, t, messages === 'all').map((line) => (
           <li key={line}>{line}</li>
@@ -112,6 +110,22 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
         ))}
       </ul>
     </section>
+  );
+}
+
+interface OptionalListProps {
+  readonly label: string;
+  readonly lines: readonly string[];
+}
+
+function OptionalList({ label, lines }: OptionalListProps): ReactNode {
+  if (lines.length === 0) return null;
+  return (
+    <ul aria-label={label}>
+      {lines.map((line, at) => (
+        <li key={at}>{line}</li>
+      ))}
+    </ul>
   );
 }
 
