@@ -22,6 +22,7 @@ import {
   injectRenderErrorOnLoad,
   installErrorInjection,
 } from '../support/renderErrorInjection';
+import { createShareLink } from '../support/runMomentShareLinks';
 import { SharePage } from '../support/sharePageObject';
 
 test.use({ tolerated: [INJECTED_ERROR_PATTERN] });
@@ -221,5 +222,34 @@ test(
     await probe;
     await expect(new ErrorPage(conclave).message('The panel could not be loaded')).toBeVisible();
     expect(countLoads()).toBe(1);
+  },
+);
+
+test(
+  'a dialog or a page whose code is out of reach asks for a connection',
+  FULL,
+  async ({ page }) => {
+    await page.route('**/*', (route) => {
+      const request = route.request();
+      const isMissing = /\/(ShareDialog|explanationViews)-.*\.js$/.test(request.url());
+      return isMissing || request.method() === 'HEAD' ? route.abort() : route.fallback();
+    });
+    const conclave = await openRun(page);
+    const errors = new ErrorPage(conclave);
+    await conclave.chooseFromMenu('Share');
+    await errors.close(
+      errors.message('This dialog could not be loaded. It needs a connection once.'),
+    );
+    const story = await createShareLink({
+      v: 2,
+      algorithm: 'raft',
+      nodes: 3,
+      bug: 'votes-twice',
+      view: { explain: 'R1' },
+    });
+    await page.goto(`./${story}`);
+    await expect(
+      errors.message('This page could not be loaded. It needs a connection once.'),
+    ).toBeVisible();
   },
 );

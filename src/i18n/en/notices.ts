@@ -33,7 +33,8 @@ export const noticeTexts = {
   'notice.noBackup':
     'Moodle will clear your work from this browser at your next login. Download it before you leave.',
   'notice.answer': 'You are viewing the answer submitted by {{by}}.',
-  'notice.loadFailed': 'Part of the page could not be loaded. Check your connection and try again.',
+  'notice.loadFailed':
+    'Part of the page could not be loaded. It needs a connection once. Check your connection, and try again.',
   'notice.exportFailed': 'Export failed: {{why}}',
   'notice.textCut_one': 'This field is limited to {{limit}} characters. “{{excerpt}}” did not fit.',
   'notice.textCut_other':

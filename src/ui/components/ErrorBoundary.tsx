@@ -38,6 +38,19 @@ export class ErrorBoundary extends Component<Props, State> {
   }
 }
 
+interface FailureMessageProps {
+  /** Selects the i18n key `part.<name>`. */
+  readonly name: string;
+  readonly error: unknown;
+}
+
+/** Says that a section has failed, or that its code is not on this device yet. */
+export function FailureMessage({ name, error }: FailureMessageProps): ReactNode {
+  const { t } = useTranslation();
+  const part = t(`part.${name}`);
+  return <p>{t(isLoadError(error) ? 'part.notLoaded' : 'part.failed', { part })}</p>;
+}
+
 interface SectionBoundaryProps {
   /** Selects the i18n key `part.<name>`, which names the section in the error message. */
   readonly name: string;
@@ -60,9 +73,7 @@ export function SectionBoundary({
     <ErrorBoundary
       fallback={(retry, error) => (
         <div className="failed" role="alert">
-          <p>
-            {t(isLoadError(error) ? 'part.notLoaded' : 'part.failed', { part: t(`part.${name}`) })}
-          </p>
+          <FailureMessage name={name} error={error} />
           <Button
             variant="outlined"
             onPress={() => {

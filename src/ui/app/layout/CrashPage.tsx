@@ -7,7 +7,8 @@ import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useApp } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { findReachWarning, getShareUrl } from '../../lib/shareUrl';
+import { isLoadError } from '../../components/createLazyComponent';
+import { FailureMessage } from '../../components/ErrorBoundary';
 
 export interface CrashPageProps {
   /** Tries to render the page again. */
@@ -22,6 +23,7 @@ export function CrashPage({ onRetry, error }: CrashPageProps): ReactNode {
   const copy = async (): Promise<void> => {
     try {
       const link = await runAccess.link('author');
+      const { findReachWarning, getShareUrl } = await import('../../lib/shareUrl');
       if (!link.ok) throw new Error(link.problems[0]?.problem);
       await navigator.clipboard.writeText(getShareUrl(link.value));
       setStatus(`${t('notice.copied')} ${findReachWarning() ?? ''}`);
@@ -34,9 +36,13 @@ export function CrashPage({ onRetry, error }: CrashPageProps): ReactNode {
       <section className="trouble" role="alert">
         <h1>{t('crash.title')}</h1>
         <p>{t('crash.text')}</p>
-        <p>
-          <code>{error instanceof Error ? error.message : String(error)}</code>
-        </p>
+        {isLoadError(error) ? (
+          <FailureMessage name="trouble" error={error} />
+        ) : (
+          <p>
+            <code>{error instanceof Error ? error.message : String(error)}</code>
+          </p>
+        )}
         <div className="trouble__ways">
           <Button variant="primary" onPress={runAccess.saveFile}>
             {t('crash.save')}

@@ -15,7 +15,7 @@ import { FaultButtons } from '../../features/actions/FaultButtons';
 import { CrashPage } from './CrashPage';
 import { useIsSidePanelOpen } from '../../state/context/sidePanel';
 import { useLessonLayout } from '../../state/context/lessonLayout';
-import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
+import { ErrorBoundary, FailureMessage, SectionBoundary } from '../../components/ErrorBoundary';
 import { StepsButton } from './StepsButton';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import {
@@ -351,10 +351,10 @@ function OpenDialog({ isSidePanel }: { readonly isSidePanel: boolean }): ReactNo
   return (
     <ErrorBoundary
       key={dialog}
-      fallback={(retry) => (
+      fallback={(retry, error) => (
         <div className="notices notices--floating">
           <div className="floating notice notice--alert" role="alert">
-            <p>{t('part.failed', { part: t('part.dialog') })}</p>
+            <FailureMessage name="dialog" error={error} />
             <Button variant="outlined" onPress={retry}>
               {t('part.again')}
             </Button>
