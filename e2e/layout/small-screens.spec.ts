@@ -150,8 +150,7 @@ test.describe('on a phone', () => {
 
     await test.step('the legend is in the Help menu', async () => {
       await expect(view.legend).toBeHidden();
-      await conclave.moreOptions.tap();
-      await conclave.menuItem('Help').tap();
+      await conclave.button('Help').tap();
       await conclave.menuItem('Legend').tap();
       await expect(view.fullLegend).toContainText('candidate: requests votes', {
         useInnerText: true,

@@ -66,12 +66,7 @@ export function TopBar({ showsTitle }: { readonly showsTitle: boolean }): ReactN
         <span>{t('button.palette')}</span>
         <kbd aria-hidden>{getActionShortcut('palette').shown}</kbd>
       </ActionButton>
-      <MenuButton
-        menu="help"
-        className="top-bar__wide"
-        label={t('title.help')}
-        icon={CircleQuestionMark}
-      />
+      <MenuButton menu="help" label={t('title.help')} icon={CircleQuestionMark} />
       <MenuButton menu="view" className="top-bar__wide" label={t('title.view')} icon={Moon} />
       <MenuButton menu="more" className="top-bar__more" label={t('title.more')} icon={Ellipsis} />
     </header>

@@ -34,9 +34,6 @@ export function MoreMenuItems(): ReactNode {
         <Submenu label={t('title.view')} icon={Moon}>
           <ViewMenuItems />
         </Submenu>
-        <Submenu label={t('title.help')} icon={CircleQuestionMark}>
-          <HelpMenuItems />
-        </Submenu>
       </MenuSection>
     </>
   );

@@ -1,6 +1,7 @@
 /** The page actions that open dialogs, tools and modes, and undo. */
 import {
   BookOpen,
+  Brain,
   Columns2,
   Columns3,
   ChartScatter,
@@ -9,7 +10,6 @@ import {
   ImageDown,
   Keyboard,
   ListTree,
-  MessageCircleQuestionMark,
   NotebookPen,
   Presentation,
   Redo2,
@@ -114,7 +114,7 @@ export const TOOL_PAGE_ACTIONS = {
     words: 'Quiz me: predict what each node does',
     button: 'Quiz me',
     keys: ['q'],
-    icon: MessageCircleQuestionMark,
+    icon: Brain,
     go: (app) => app.modes.toggleQuiz(app),
   },
   addToLesson: {

@@ -1,5 +1,5 @@
 /** Switches from the lesson's simplified layout to the full page. A button in the toolbar switches back. */
-import { CircleQuestionMark, Ellipsis, Presentation, SlidersHorizontal } from 'lucide-react';
+import { BookA, CircleQuestionMark, Ellipsis, Presentation, SlidersHorizontal } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
@@ -71,6 +71,11 @@ export function ExploreControl(): ReactNode {
             label={t('legend.region')}
             icon={CircleQuestionMark}
             onAction={() => pageStore.setState({ dialog: 'legend' })}
+          />
+          <MenuItem
+            label={t('button.glossary')}
+            icon={BookA}
+            onAction={() => pageStore.setState({ dialog: 'glossary' })}
           />
         </>
       }

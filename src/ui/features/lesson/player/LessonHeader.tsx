@@ -1,5 +1,5 @@
 /** The top of the lesson player: the section, the scene's title, the progress and the close button. */
-import { ChevronDown, X } from 'lucide-react';
+import { ChevronDown, CircleQuestionMark, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonScene } from '../../../../lessons';
@@ -7,8 +7,10 @@ import { Button } from '../../../components/Button';
 import { DropdownButton } from '../../../components/Menu';
 import { listStepStates, StepProgress } from '../../../components/StepProgress';
 import { isScormPackage } from '../../../lib/detectHosting';
+import { usePageSize } from '../../../lib/usePageSize';
 import { useApp } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { MenuButton } from '../../menus/MenuButton';
 import { goToLessonScene } from '../control/lessonController';
 import { exitLesson } from '../control/lessonMode';
 import { getSectionTitleAt, listSections } from '../control/lessonSections';
@@ -32,6 +34,8 @@ export function LessonHeader({
 }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
+  // On a phone, this header replaces the top bar.
+  const hasHelp = usePageSize().width === 'phone';
   const { scenes, title } = loaded.lesson;
   const part = getSectionTitleAt(scenes, at);
   const sections = listSections(scenes);
@@ -58,12 +62,17 @@ export function LessonHeader({
         </div>
         {at < scenes.length && <SceneListButton scenes={scenes} at={at} />}
         {!isScormPackage && (
-          <Button
-            label={t('lesson.close')}
-            icon={X}
-            iconSize={18}
-            onPress={() => exitLesson(app)}
-          />
+          <div className="lesson__buttons">
+            {hasHelp && (
+              <MenuButton menu="help" label={t('title.help')} icon={CircleQuestionMark} />
+            )}
+            <Button
+              label={t('lesson.close')}
+              icon={X}
+              iconSize={18}
+              onPress={() => exitLesson(app)}
+            />
+          </div>
         )}
       </div>
       <h2
