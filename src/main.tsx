@@ -31,6 +31,7 @@ import { MainPage } from './ui/app/layout/MainPage';
 import { restorePresentationIfSaved } from './ui/features/present/presentationLauncher';
 import { isMoodleFile, isScormPackage } from './ui/lib/detectHosting';
 import { reloadOnStaleChunk } from './ui/lib/reloadOnStaleChunk';
+import { tolerateTranslation } from './ui/lib/tolerateTranslation';
 import { promptBeforeLosingWork } from './ui/lib/unsavedWork';
 import { followLessonProgress } from './ui/state/stores/lessonProgress';
 import { passSpaceToPageAfterClick } from './ui/lib/spaceAfterClick';
@@ -46,6 +47,7 @@ import './ui/app/startup/enableScenarioHighlights';
 
 async function boot(): Promise<void> {
   reloadOnStaleChunk();
+  tolerateTranslation();
   if (isMoodleFile() && !isScormPackage)
     await (await import('./ui/app/startup/startInMoodle')).startInMoodle();
   initTheme();

@@ -10,7 +10,11 @@ interface Document {
 }
 interface Element {
   textContent: string | null;
-  readonly firstChild: { readonly nodeName: string; nodeValue: string | null } | null;
+  readonly firstChild: {
+    readonly nodeName: string;
+    readonly nextSibling: unknown;
+    nodeValue: string | null;
+  } | null;
 }
 interface SVGElement extends Element {
   readonly ownerDocument?: { readonly activeElement: Element | null };

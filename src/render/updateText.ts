@@ -5,6 +5,9 @@
  * node, which makes the browser rebuild the element's layout objects.
  */
 export function updateText(element: Element, text: string): void {
-  if (element.firstChild?.nodeName === '#text' && text !== '') element.firstChild.nodeValue = text;
+  const { firstChild } = element;
+  // A browser's translation can split the text into several nodes.
+  if (firstChild?.nodeName === '#text' && !firstChild.nextSibling && text !== '')
+    firstChild.nodeValue = text;
   else element.textContent = text;
 }

@@ -99,7 +99,7 @@ function renderToken(token: MarkedToken, paths?: MarkdownPaths): ReactNode {
     case 'image':
       return renderImage(token, paths);
     case 'code':
-      return <pre>{token.text}</pre>;
+      return <pre translate="no">{token.text}</pre>;
     case 'codespan':
       return <code>{token.text}</code>;
     case 'br':

@@ -88,7 +88,7 @@ function ReadOnlyStage(): ReactNode {
   return (
     <div className="stage">
       <BugBanner />
-      <div className="stage-frame">
+      <div className="stage-frame" translate="no">
         <svg ref={svg} aria-hidden="true" />
       </div>
       <StageLegend sceneStore={stage.sceneStore} words={stage.words} />
@@ -107,7 +107,7 @@ function EmbedCaption(): ReactNode {
       <p dir="auto" className="caption__text" data-caption>
         {when !== '' && (
           <span className="caption__when mono">
-            <bdi>{when}</bdi>
+            <bdi translate="no">{when}</bdi>
           </span>
         )}
         <GlossaryText key={text} text={text} />
@@ -137,7 +137,9 @@ function PlaybackButtons({ steps }: { readonly steps: boolean }): ReactNode {
         <>
           <Button label={t('frame.back')} icon={StepBack} onPress={controls.storyBack} />
           <Button label={t('frame.on')} icon={StepForward} onPress={controls.storyForward} />
-          <span className="frame__clock mono">{times.instant(session.playhead.us)}</span>
+          <span className="frame__clock mono" translate="no">
+            {times.instant(session.playhead.us)}
+          </span>
         </>
       )}
     </>

@@ -37,6 +37,7 @@ import { EmbedPage, EmbedErrorPage } from './EmbedPage';
 import { createEmbeddedApp, getPlaybackEndUs } from './embeddedApp';
 import { bindEmbedShortcuts } from './embedShortcuts';
 import { savedPage } from '../../lib/detectHosting';
+import { tolerateTranslation } from '../../lib/tolerateTranslation';
 
 const THEMES: Readonly<Record<EmbedTheme, Theme>> = {
   auto: 'system',
@@ -70,6 +71,7 @@ async function loadContent(fragment: string): Promise<ReactNode> {
 }
 
 async function boot(): Promise<void> {
+  tolerateTranslation();
   initTranslations({ ...initialPageTexts, ...stageTexts, ...embedTexts }, narrationTexts);
   pageStore.setState({ isEmbedded: true });
   applyTheme();

@@ -35,7 +35,7 @@ function ConsentDialog({ source, onAnswer }: Props): ReactNode {
     <Dialog className="consent" isDismissable={false} onClose={() => onAnswer('cancel')}>
       <Heading slot="title">{t('consent.title')}</Heading>
       <p>{t('consent.intro')}</p>
-      <pre tabIndex={0} role="region" aria-label={t('consent.code')}>
+      <pre translate="no" tabIndex={0} role="region" aria-label={t('consent.code')}>
         {source}
       </pre>
       <div className="row">

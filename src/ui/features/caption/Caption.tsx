@@ -18,12 +18,6 @@ const LONG_TEXT_LENGTH = 80;
 /** Longer sentences may not fit two lines at full size, even on a laptop. */
 const VERY_LONG_TEXT_LENGTH = 130;
 
-/** Only names such as n3 are certain: a node named "2" or "a" reads like a count or a word. */
-const emphasizeNodeNames = (text: string, ids: readonly string[]): ReactNode =>
-  text
-    .split(/\b([a-z]\d+)\b/i)
-    .map((part, at) => (at % 2 === 1 && ids.includes(part) ? <b key={at}>{part}</b> : part));
-
 export interface CaptionProps {
   readonly content: CaptionContent;
   /** The cluster's name in a comparison. Only screen readers announce it. */
@@ -48,20 +42,20 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
       >
         {when !== '' && (
           <span className="caption__when mono" data-now={!playing && when === now}>
-            <bdi>{when}</bdi>
+            <bdi translate="no">{when}</bdi>
           </span>
         )}
         {/* The key remounts the text, so that browsers do not report a new sentence as a layout shift. */}
-        <GlossaryText
-          key={text}
-          text={text}
-          renderPlain={(part) => emphasizeNodeNames(part, session.world.ids)}
-        />
+        <GlossaryText key={text} text={text} hasBoldNodes />
         {prompt !== undefined && <b className="caption__prompt"> {prompt}</b>}
+        {waitMs > 0 && (
+          <span
+            key={`wait ${text}`}
+            className="caption__wait"
+            style={{ animationDuration: `${waitMs}ms` }}
+          />
+        )}
       </p>
-      {waitMs > 0 && (
-        <span key={text} className="caption__wait" style={{ animationDuration: `${waitMs}ms` }} />
-      )}
       <ScreenReaderAnnouncer
         text={aloud ? [speaker && `${speaker}:`, text, prompt].filter(Boolean).join(' ') : null}
         playing={playing}

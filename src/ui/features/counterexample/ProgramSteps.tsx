@@ -51,7 +51,7 @@ export function ProgramAppendix({ cause }: CauseProps): ReactNode {
       {code.length > 0 && (
         <details className="violation__more">
           <summary>{t('violation.code')}</summary>
-          <pre className="violation__code">
+          <pre translate="no" className="violation__code">
             {code.map(({ line, text }) => (
               <span key={line}>{`${String(line).padStart(3)} ${text}`}</span>
             ))}

@@ -84,7 +84,7 @@ export function StepList({ story, current, goTo, children }: StepListProps): Rea
         ) : (
           <span>{outcome.text}</span>
         )}{' '}
-        <time>{times.instant(getMoment(story, index).us)}</time>
+        <time translate="no">{times.instant(getMoment(story, index).us)}</time>
       </button>
       <div className="story-steps__details">
         {step?.note !== undefined && <p>{step.note}</p>}

@@ -1,9 +1,9 @@
 /** Renders text with its technical terms linked to the glossary. */
 import type { ReactNode } from 'react';
-import { Fragment } from 'react';
 import { glossaryExceptions, glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
 import { parseGlossaryTermForms, createGlossaryTermFinder } from './findGlossaryTerms';
 import { GlossaryTerm } from './GlossaryTerm';
+import { TextWithNames } from './TextWithNames';
 import './glossary.css';
 
 const findTerms = createGlossaryTermFinder(
@@ -13,17 +13,16 @@ const findTerms = createGlossaryTermFinder(
 
 interface Props {
   readonly text: string;
-  /** Renders the parts between the terms. */
-  readonly renderPlain?: (text: string) => ReactNode;
+  readonly hasBoldNodes?: boolean;
 }
 
 /** Renders text with the first occurrence of each glossary term linked to its definition. */
-export function GlossaryText({ text, renderPlain = String }: Props): ReactNode {
+export function GlossaryText({ text, hasBoldNodes }: Props): ReactNode {
   // Keying by term ID keeps the element, and its focus, when consecutive texts contain the same
   // term.
   return findTerms(text).map(({ text: segment, id }, index) =>
     id === null ? (
-      <Fragment key={`text ${index}`}>{renderPlain(segment)}</Fragment>
+      <TextWithNames key={`text ${index}`} text={segment} hasBoldNodes={hasBoldNodes} />
     ) : (
       <GlossaryTerm key={id} id={id}>
         {segment}

@@ -104,9 +104,9 @@ export function PlaybackClock(): ReactNode {
     <div className="transport__clock" data-rounds={times.unit !== 'ms'}>
       <span>
         <span className="visually-hidden">{t('time.clock')}</span>
-        <span ref={time} data-clock />
+        <span ref={time} data-clock translate="no" />
       </span>
-      <span ref={count} className="transport__event" />
+      <span ref={count} className="transport__event" translate="no" />
     </div>
   );
 }

@@ -34,7 +34,7 @@ export function FactTable({ question }: { readonly question: Question }): ReactN
           <td />
           {from !== null && (
             <th scope="col" className="quiz__message">
-              {trigger} <small>{t('quizMe.from', { from })}</small>
+              <span translate="no">{trigger}</span> <small>{t('quizMe.from', { from })}</small>
             </th>
           )}
           <th scope="col" className="quiz__node">

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { splitBoldText } from '../../../lessons/splitBoldText';
+import { TextWithNames } from '../glossary/TextWithNames';
 import type { NumberedRule, RuleExplanation } from './appliedRules';
 import { PseudocodeRule } from './PseudocodeRule';
 
@@ -12,7 +13,13 @@ export function PlainRuleText({ rule }: { readonly rule: NumberedRule }): ReactN
     <p>
       <b>{`${rule.label ?? t('rules.rule')} ${rule.number}. `}</b>
       {splitBoldText(rule.text).map(({ text, strong }, index) =>
-        strong ? <b key={index}>{text}</b> : <Fragment key={index}>{text}</Fragment>,
+        strong ? (
+          <b key={index}>
+            <TextWithNames text={text} />
+          </b>
+        ) : (
+          <TextWithNames key={index} text={text} />
+        ),
       )}
     </p>
   );

@@ -9,7 +9,7 @@ const LEADING_KEYWORD = /^(if|else|or|on|when|every|instead|while|for)\b/;
 
 export function PseudocodeLines({ lines }: { readonly lines: readonly string[] }): ReactNode {
   return (
-    <div>
+    <div translate="no">
       {lines.map((line) => {
         const text = line.trimStart();
         const level = (line.length - text.length) / 2;

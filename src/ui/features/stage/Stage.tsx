@@ -124,6 +124,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
   return (
     <div
       className="stage-overlays"
+      translate="yes"
       data-large={unit !== 1}
       style={{ '--unit': unit } as CSSProperties}
     >
@@ -182,7 +183,7 @@ export function ClusterStage({ banner, compared }: ClusterStageProps): ReactNode
   return (
     <div className="stage" data-over={hovered}>
       {banner}
-      <div className="stage-frame">
+      <div className="stage-frame" translate="no">
         <svg
           ref={svg}
           className="stage-svg"

@@ -70,8 +70,10 @@ function Cause({ card, onOpenMessage }: CardFactsProps): ReactNode {
 function Change({ what, name, before, after }: ValueChange): ReactNode {
   const { t } = useTranslation();
   const formatName = useNameFormatter();
-  const format = (value: string | null): string =>
-    value === null ? t('card.none') : what === 'role' ? formatName(value) : value;
+  const format = (value: string | null): ReactNode => {
+    if (value === null) return t('card.none');
+    return what === 'role' ? formatName(value) : <bdi translate="no">{value}</bdi>;
+  };
   return (
     <p>
       {name === undefined ? t(`card.${what}`) : formatName(name)}:{' '}

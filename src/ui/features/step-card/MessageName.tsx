@@ -24,7 +24,7 @@ export function MessageName({ message, onOpen }: MessageNameProps): ReactNode {
     <>
       {face.shape === 'grant' && <Check size={13} strokeWidth={3} aria-hidden />}
       {face.shape === 'refusal' && <X size={13} strokeWidth={3} aria-hidden />}
-      {name}
+      <span translate="no">{name}</span>
       {face.shape === 'refusal' && <span className="visually-hidden"> {t('card.rejected')}</span>}
     </>
   );

@@ -42,7 +42,9 @@ function ProgramOutput({ card: { rule, output } }: { readonly card: Card }): Rea
         </p>
       ))}
       {output?.length ? (
-        <pre className="step-card__output">{output.join('\n')}</pre>
+        <pre translate="no" className="step-card__output">
+          {output.join('\n')}
+        </pre>
       ) : (
         <p className="step-card__before">{t('card.noOutput')}</p>
       )}

@@ -11,7 +11,7 @@ export function NodeHeads(): ReactNode {
   const box = useRef<HTMLDivElement>(null);
   const width = useRowBoxes(box, session.world.ids)?.boxes.width ?? 0;
   return (
-    <div ref={box} className="steps__heads" aria-hidden>
+    <div ref={box} className="steps__heads" translate="no" aria-hidden>
       <div className="steps__lanes" />
       {width > 0 && (
         <svg viewBox={`0 0 ${width} ${LANE_HEADS_HEIGHT}`}>

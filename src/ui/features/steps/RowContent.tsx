@@ -14,10 +14,19 @@ import { describeRow } from '../../../narration/steps/rowText';
 import type { RunStep } from '../../../narration/steps/stepList';
 import type { Band } from '../../../narration/steps/stepRows';
 import type { RunView } from '../../../session/types';
+import { TextWithNames } from '../glossary/TextWithNames';
 import { SentName } from './SentName';
 
 const emphasizeNames = (subject: string): ReactNode =>
-  splitSubject(subject).map(({ text, isName }, at) => (isName ? <b key={at}>{text}</b> : text));
+  splitSubject(subject).map(({ text, isName }, at) =>
+    isName ? (
+      <b key={at} translate="no">
+        {text}
+      </b>
+    ) : (
+      text
+    ),
+  );
 
 interface StepContentProps {
   readonly run: RunView;
@@ -38,7 +47,7 @@ export const StepContent = memo(
           {describeRow(run, step).map(({ subject, predicate }, at) => (
             <span key={at} className="steps__line">
               {subject !== '' && <>{emphasizeNames(subject)} </>}
-              {predicate}{' '}
+              <TextWithNames text={predicate} />{' '}
             </span>
           ))}
           {sent.length > 0 && (
@@ -50,7 +59,7 @@ export const StepContent = memo(
             </small>
           )}
         </p>
-        <time>{formatStepTime(run, step)}</time>
+        <time translate="no">{formatStepTime(run, step)}</time>
       </>
     );
   },

@@ -26,7 +26,7 @@ export function SentName({
       >
         <MessageSample group={group} />
       </svg>
-      <b>{name}</b>
+      <b translate="no">{name}</b>
       {shape === 'refusal' && <span className="visually-hidden"> {t('steps.rejected')}</span>}
       {count > 1 && `\u00a0×\u00a0${count}`} {children}
     </span>

@@ -40,7 +40,7 @@ function PinnedFault({ row }: { readonly row: StepRow | undefined }): ReactNode 
     step && (
       <p className="steps__pinned" aria-hidden>
         <b>{formatRow(describeRow(session, step))}</b>
-        <time>{formatStepTime(session, step)}</time>
+        <time translate="no">{formatStepTime(session, step)}</time>
       </p>
     )
   );

@@ -53,7 +53,7 @@ function VariableRow({ variable }: { readonly variable: VariableDiff }): ReactNo
   return (
     <>
       <tr className={changed ? 'variables__changed' : undefined}>
-        <th scope="row">
+        <th scope="row" translate="no">
           {help === '' ? (
             name
           ) : (
@@ -71,11 +71,15 @@ function VariableRow({ variable }: { readonly variable: VariableDiff }): ReactNo
           {changed && (
             <>
               <span className="visually-hidden">{t('node.was')} </span>
-              <del {...(was === NO_VALUE_TEXT && { 'data-nothing': '' })}>{was}</del>{' '}
+              <del translate="no" {...(was === NO_VALUE_TEXT && { 'data-nothing': '' })}>
+                {was}
+              </del>{' '}
               <span className="visually-hidden">{t('node.isNow')} </span>
             </>
           )}
-          <span className={changed ? 'variables__new' : undefined}>{value}</span>
+          <span translate="no" className={changed ? 'variables__new' : undefined}>
+            {value}
+          </span>
         </td>
       </tr>
       {open && (

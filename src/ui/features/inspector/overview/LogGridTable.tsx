@@ -86,7 +86,9 @@ export function LogGridTable({
             <tr key={row.node} data-status={getStatus(row)}>
               <th scope="row">
                 <span className="logs__server">
-                  <span title={row.node}>{row.node}</span>
+                  <span title={row.node} translate="no">
+                    {row.node}
+                  </span>
                   <StatusIcon status={getStatus(row)} />
                 </span>
               </th>

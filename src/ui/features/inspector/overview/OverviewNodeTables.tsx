@@ -10,6 +10,7 @@ import type { NodeId, NodeView } from '../../../../engine/protocol';
 import { hasRounds } from '../../../../narration/rounds/rounds';
 import { listStarters } from '../../../../scenario/exercise/exerciseScenario';
 import { CrownIcon } from '../../../components/CrownIcon';
+import { TextWithNames } from '../../glossary/TextWithNames';
 import { toggleNodeSelection } from '../../../state/actions/clusterShortcutHandlers';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../../i18n/initTranslations';
@@ -134,13 +135,17 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
             onClick={() => select(node.id)}
             onKeyDown={(event) => handleKey(event, node.id)}
           >
-            <th scope="row">{node.id}</th>
+            <th scope="row" translate="no">
+              {node.id}
+            </th>
             <td>
               {describeRole(node)}
               {node.up && (isLeader(node.id) || isStale(node.id)) && <CrownIcon />}
             </td>
             {cells.map((cell, column) => (
-              <td key={column}>{cell}</td>
+              <td key={column}>
+                <TextWithNames text={cell} />
+              </td>
             ))}
           </tr>
         ))}

@@ -88,7 +88,9 @@ export function OverviewTotals(): ReactNode {
             </tr>
             {[...election].map(([type, count]) => (
               <tr key={type}>
-                <th scope="row">{type}</th>
+                <th scope="row" translate="no">
+                  {type}
+                </th>
                 <td>{format(count)}</td>
               </tr>
             ))}

@@ -81,7 +81,11 @@ function Option({ children, ...input }: OptionProps): ReactNode {
       {...input}
       className="answer-field__option"
       name="answer"
-      label={<span dir="auto">{children}</span>}
+      label={
+        <span dir="auto" translate={input.value === undefined ? undefined : 'no'}>
+          {children}
+        </span>
+      }
     />
   );
 }

@@ -4,6 +4,7 @@ import { Fragment } from 'react';
 import { useStore } from 'zustand';
 import { useApp } from '../../../state/context/appContext';
 import { GlossaryText } from '../../glossary/GlossaryText';
+import { TextWithNames } from '../../glossary/TextWithNames';
 import { splitBoldText } from '../../../../lessons/splitBoldText';
 import { isHomework } from '../control/sceneDisplayRules';
 import { getLessonStore } from '../../../state/stores/lessonStore';
@@ -23,7 +24,8 @@ export function LessonText({ text, noGlossary = false }: Props): ReactNode {
     ({ active }) => !!active && isHomework(active),
   );
   return splitBoldText(text).map(({ text: part, strong }, index) => {
-    const content = noGlossary || isGraded ? part : <GlossaryText text={part} />;
+    const content =
+      noGlossary || isGraded ? <TextWithNames text={part} /> : <GlossaryText text={part} />;
     return strong ? (
       <strong key={index}>{content}</strong>
     ) : (

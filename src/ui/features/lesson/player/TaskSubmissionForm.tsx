@@ -92,7 +92,7 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
           }}
         />
         <datalist id={`${id}-stored`}>
-          <option>{storedName}</option>
+          <option value={storedName} />
         </datalist>
         <Button
           variant="outlined"

@@ -113,5 +113,5 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
 
   // Outside the shadow root these events seem to come from a plain element, so the page would act on them.
   const stop = (event: { stopPropagation(): void }): void => event.stopPropagation();
-  return <div ref={host} className="editor__code" onKeyDown={stop} onPaste={stop} />;
+  return <div ref={host} className="editor__code" translate="no" onKeyDown={stop} onPaste={stop} />;
 }

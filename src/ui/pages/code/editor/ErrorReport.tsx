@@ -37,7 +37,7 @@ export function ErrorReport({ error, onGoToLine }: Props): ReactNode {
         </strong>{' '}
         <TextWithCode text={hint} />
       </p>
-      {logs.length > 0 && <pre>{logs.join('\n')}</pre>}
+      {logs.length > 0 && <pre translate="no">{logs.join('\n')}</pre>}
       {canRetry && renderButton(t('editor.retry'), () => void runAndShowDraft(app))}
       {line !== undefined &&
         renderButton(t('editor.goToLine', { line }), () => onGoToLine(line, column))}

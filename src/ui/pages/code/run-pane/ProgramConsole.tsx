@@ -63,7 +63,7 @@ export function ProgramConsole(): ReactNode {
   return (
     <>
       {first > 0 && <p className="editor__hint">{t('editor.console.earlier', { count: first })}</p>}
-      <ol className="editor__output">
+      <ol className="editor__output" translate="no">
         {lines.slice(first, passed + LINES_AFTER).map(({ event, node, text }, offset) => (
           <li key={first + offset} ref={first + offset === passed - 1 ? latest : null}>
             <button

@@ -18,7 +18,7 @@ export function StateChanges(): ReactNode {
   return (
     <ul className="state-changes" aria-label={t('editor.changes')}>
       {getChangedVariables(variables).map(({ name, was, value }, at) => (
-        <li key={name}>
+        <li key={name} translate="no">
           <Chip tone="highlight">{`${at === 0 ? owner : ''}${name}: ${was} → ${value}`}</Chip>
         </li>
       ))}

@@ -109,7 +109,9 @@ export function StudentDetails({ result, student, at, children }: Props): ReactN
         {program !== undefined && (
           <details className="disclosure">
             <summary>{t('grading.program')}</summary>
-            <pre tabIndex={0}>{program}</pre>
+            <pre translate="no" tabIndex={0}>
+              {program}
+            </pre>
           </details>
         )}
         <p className="note">
