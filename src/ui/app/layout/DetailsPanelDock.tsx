@@ -22,7 +22,6 @@ import {
   LazyViolationPanel,
 } from './lazyComponents';
 import { useHasPainted } from '../../lib/useHasPainted';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 export function DetailsPanelTab(): ReactNode {
   const app = useApp();
@@ -50,7 +49,6 @@ export function DetailsPanelDock(): ReactNode {
   const hasPainted = useHasPainted();
   const isCovered = useIsSidePanelOpen();
   const close = (): void => setInspectorOpen(app, false);
-  useLayoutFlag('inspector', panel !== null);
   if (panel === null) return null;
   return (
     <aside className="panel" data-tab={panel} hidden={isCovered} aria-label={t('app.panels')}>

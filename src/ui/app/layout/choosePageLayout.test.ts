@@ -81,6 +81,7 @@ it('shrinks the top bar where height is scarce', () => {
 it('lets notices lie over the cluster view only where it has a free corner', () => {
   expect(list('notices', {})).toBe('row row row row corner');
   expect(list('notices', { panel: 'details' })).toBe('row row panel row panel');
+  expect(list('notices', { panel: 'form' })).toBe('row row row row row');
   expect(list('notices', LESSON)).toBe('row row row row row');
 });
 

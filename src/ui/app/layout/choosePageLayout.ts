@@ -122,8 +122,8 @@ function chooseNotices({ activity, panel, size }: PageState): PageLayout['notice
   if (size.width !== 'phone' && size.height === 'short') return isInspected ? 'panel' : 'row';
   if (size.width !== 'wide') return 'row';
   if (panel === 'details') return 'panel';
-  // Beside a lesson or a quiz, the cluster leaves no corner free.
-  return activity === 'run' && panel !== 'quiz' ? 'corner' : 'row';
+  // Beside a lesson, a quiz or a form, the cluster leaves no corner free.
+  return activity === 'run' && panel !== 'quiz' && panel !== 'form' ? 'corner' : 'row';
 }
 
 export function choosePageLayout(state: PageState): PageLayout {

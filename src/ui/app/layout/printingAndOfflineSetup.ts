@@ -2,6 +2,7 @@
 import type { App } from '../../state/context/appContext';
 import { enableOfflineCaching } from '../offline/registerServiceWorker';
 import { addPrintEventListeners } from '../../features/export/preparePageForPrinting';
+import './printGrid.css';
 
 export async function setUpPrintingAndOffline(app: App): Promise<void> {
   addPrintEventListeners(app);

@@ -28,7 +28,7 @@ export function BranchBar({ isPresented }: { readonly isPresented: boolean }): R
           <GitBranch size="1em" aria-hidden />
           {branch.title}
         </h2>
-        <p id="branch-origin" dir="auto">
+        <p id="branch-origin" dir="auto" data-tip={branch.origin}>
           {branch.origin}
         </p>
       </div>

@@ -15,6 +15,7 @@ import { MAX_LABELED_CLUSTERS } from '../../../drawing/leader-bar/comparisonSumm
 import { Button } from '../../components/Button';
 import { ErrorBoundary, SectionBoundary } from '../../components/ErrorBoundary';
 import { LazyBoundary } from '../../components/LazyBoundary';
+import { usePageSize } from '../../lib/usePageSize';
 import type { ActiveComparison } from '../../state/context/appContext';
 import { AppContext, useApp, useSessionTick, useGuide } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
@@ -60,14 +61,17 @@ export function ComparisonPage({
   const now = useComparison();
   const present = useGuide(({ isProjected }) => isProjected);
   const hasLesson = useGuide(({ hasPanel }) => hasPanel);
+  const { width, height } = usePageSize();
   if (now === null) return null;
+  const hasMany = now.sides.length > MAX_LABELED_CLUSTERS;
   return (
     <div
       className="page compare"
       data-panel="closed"
       data-present={present}
       data-lesson={hasLesson}
-      data-many={now.sides.length > MAX_LABELED_CLUSTERS}
+      data-many={hasMany}
+      data-compact={width === 'phone' || (height === 'short' && (hasMany || hasLesson))}
     >
       <SectionBoundary name="title">
         <ComparisonToolbar now={now} />
@@ -77,10 +81,10 @@ export function ComparisonPage({
           <Clusters key={now.id} now={now} />
         </SectionBoundary>
         {lessonPanel}
-        <ErrorBoundary fallback={() => null}>
-          <ToastNotices />
-        </ErrorBoundary>
       </main>
+      <ErrorBoundary fallback={() => null}>
+        <ToastNotices />
+      </ErrorBoundary>
       <section className="page__time" aria-label={t('app.time')}>
         <SectionBoundary name="transport">
           {present ? (

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
+import { Banner } from '../stage/BugBanner';
 import { BugBannerWithActions } from './BugBannerWithActions';
 
 export function ExploreBanner(): ReactNode {
@@ -23,9 +24,9 @@ export function ExploreBanner(): ReactNode {
   if (session.algorithm.bug !== undefined)
     return <BugBannerWithActions>{button}</BugBannerWithActions>;
   return (
-    <div className="row bug-banner" role="note">
+    <Banner>
       <p>{t('story.exploring')}</p>
       <div className="row bug-banner__actions">{button}</div>
-    </div>
+    </Banner>
   );
 }

@@ -108,8 +108,8 @@ export function StoryPage(props: { readonly presentationControls: ReactNode }): 
   const present = useGuide(({ isProjected }) => isProjected);
   const leave = useLeaveStory();
   return (
-    <div className="page page--story" data-messages={messages} data-present={present}>
-      <main className="story">
+    <div className="page" data-messages={messages} data-present={present}>
+      <main className="story" data-present={present}>
         <TitleRow />
         <div className="story__stage">
           <SectionBoundary name="stage">

@@ -5,7 +5,6 @@
 import type { AnyNode } from 'domhandler';
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import './print.css';
 
 const HTML_NAMESPACE = 'http://www.w3.org/1999/xhtml';
@@ -31,7 +30,6 @@ interface Props<T> {
 
 export function PrintPreview<T>({ label, content, build, buildPreview }: Props<T>): ReactNode {
   const preview = useRef<HTMLElement>(null);
-  useLayoutFlag('print-sheet');
   useEffect(() => {
     const tree = build(content);
     preview.current?.replaceChildren(
@@ -40,7 +38,8 @@ export function PrintPreview<T>({ label, content, build, buildPreview }: Props<T
     const sheet = document.createElement('div');
     sheet.className = 'print-sheet';
     sheet.append(createDomNode(tree, HTML_NAMESPACE));
-    document.body.append(sheet);
+    // The style sheet hides what follows it.
+    document.body.prepend(sheet);
     return () => sheet.remove();
   }, [content, build, buildPreview]);
   return <section ref={preview} className="print-preview" aria-label={label} tabIndex={0} />;

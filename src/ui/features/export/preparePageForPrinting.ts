@@ -85,7 +85,7 @@ function prepareForPrint(app: App): () => void {
   const title = document.createElement('h1');
   title.textContent = document.title;
   const headerAndFooter = [createPrintElement('header', title), createRunFooter(app)] as const;
-  document.body.prepend(headerAndFooter[0]);
+  document.querySelector('#root')?.before(headerAndFooter[0]);
   document.body.append(headerAndFooter[1]);
   return () => {
     dataset['theme'] = theme;

@@ -18,7 +18,6 @@ import { PlaybackLoopSection } from './PlaybackLoopSection';
 import { BreakpointsSection } from './BreakpointsSection';
 import { LeaderBarLegend } from './LeaderBarLegend';
 import { watchBreakpoints } from './watchBreakpoints';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import './playbackDialog.css';
 
 registerUiTranslations(timeNavigationTexts);
@@ -36,7 +35,6 @@ export function PlaybackDialog({ open }: { readonly open: PlaybackDialogId }): R
   useEffect(() => watchBreakpoints(app), [app]);
   useDialogFocus(dialog, open);
   useKeepFocusInside(dialog);
-  useLayoutFlag('playback-dialog');
   const close = (): void => app.stores.time.setState({ sheet: null });
   return (
     <div

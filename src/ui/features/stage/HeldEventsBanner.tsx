@@ -10,7 +10,6 @@ import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
-import { useLayoutFlag } from '../../lib/useLayoutFlag';
 
 /** Returns the nodes named by the last hold command, or null if the hold applies to all nodes. */
 function getHeldNodes({ commands, playhead }: RunView): readonly NodeId[] | null {
@@ -22,13 +21,20 @@ function getHeldNodes({ commands, playhead }: RunView): readonly NodeId[] | null
   return named ? (last.outcome?.targets ?? null) : null;
 }
 
+/** The row below the cluster that the banner lies over on a phone. */
+export function HeldEventsRow(): ReactNode {
+  const { session, stores } = useApp();
+  const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');
+  const isHeld = useStore(stores.player, () => session.world.holding.length > 0);
+  return isHeld && !isChoicePanelOpen && <div className="held-row" />;
+}
+
 export function HeldEventsBanner(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
   const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');
   useSessionTick();
   const { holding } = session.world;
-  useLayoutFlag('held-events', holding.length > 0);
   if (holding.length === 0) return null;
   const nodes = getHeldNodes(session);
   const kinds = holding.map((kind) => t(`choosing.kind.${kind}`)).join(', ');

@@ -14,7 +14,7 @@ import { ActionButton } from '../actions/ActionButton';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
-import { HeldEventsBanner } from './HeldEventsBanner';
+import { HeldEventsBanner, HeldEventsRow } from './HeldEventsBanner';
 import { findNodeElement, findNodeIdOfEventTarget } from './stageListeners';
 import { useStageGestures } from './useStageGestures';
 import type { StageHandles } from './useStageRendering';
@@ -193,6 +193,7 @@ export function ClusterStage({ banner, compared }: ClusterStageProps): ReactNode
         />
         <Overlays stage={stage} />
       </div>
+      <HeldEventsRow />
       {compared === undefined && <StageLegend sceneStore={sceneStore} words={stage.words} />}
     </div>
   );

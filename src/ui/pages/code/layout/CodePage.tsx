@@ -50,7 +50,9 @@ export function CodePage({ details, ...runParts }: Props): ReactNode {
   useStore(stores.player, (state) => state.opened);
   const { program, name, watch } = session.scenario;
   const pane = useStore(codeLayoutStore, (state) => state.pane);
-  const isExplaining = useStore(stores.view, ({ panel }) => panel === 'violation');
+  // The run's pane explains a violation itself.
+  const hasPanel = useStore(stores.view, ({ panel }) => panel !== null && panel !== 'violation');
+  const showsDetails = program !== undefined && hasPanel;
   const linked = useStore(linkedAssignmentStore);
   useEffect(() => {
     if (session.scenario.program !== undefined) showPane('code');
@@ -70,7 +72,12 @@ export function CodePage({ details, ...runParts }: Props): ReactNode {
     else showNotice({ key: 'editor.autosaved', values: {}, tone: 'info', way: null });
   };
   return (
-    <main className="code-page" data-pane={pane} onKeyDownCapture={handleKey}>
+    <main
+      className="code-page"
+      data-pane={pane}
+      data-details={showsDetails}
+      onKeyDownCapture={handleKey}
+    >
       <CodeToolbar />
       <InstructionsPane />
       <div className="code-page__middle">
@@ -79,7 +86,7 @@ export function CodePage({ details, ...runParts }: Props): ReactNode {
       <SectionBoundary name="stage">
         <RunPane {...runParts} />
       </SectionBoundary>
-      {program !== undefined && !isExplaining && details}
+      {showsDetails && details}
       {program !== undefined && watch !== undefined && <ScenarioHintNotifier />}
       <ToastNotices />
     </main>

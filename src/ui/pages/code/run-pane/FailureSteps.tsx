@@ -17,7 +17,6 @@ import {
 import { useStoryPlayback } from '../../../features/counterexample/useStoryPlayback';
 import { useStoryPosition } from '../../../features/counterexample/useStoryPosition';
 import { StateChanges } from './StateChanges';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 
 interface Props {
   readonly failure: TestFailure;
@@ -40,7 +39,6 @@ export function FailureSteps({ failure, cause }: Props): ReactNode {
   useStoryPlayback(position);
   const { current } = position;
   const hasRun = story.steps.some(({ event }) => event === session.playhead.event - 1);
-  useLayoutFlag('failure-steps');
   return (
     <div className="failure-steps">
       <p role="status">{current >= 0 && getMoment(story, current).text}</p>

@@ -8,7 +8,6 @@ import type { RunView } from '../../../../session/types';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { useTimeSlicedScan } from '../../../lib/useTimeSlicedScan';
 import { useDraftLanguage } from '../drafts/useDraftLanguage';
-import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 import { useTimeFormatter } from '../../../../i18n/initTranslations';
 
 const LINES_BEFORE = 100;
@@ -57,7 +56,6 @@ export function ProgramConsole(): ReactNode {
   useEffect(() => {
     latest.current?.scrollIntoView({ block: 'nearest' });
   }, [passed]);
-  useLayoutFlag('console-output', lines.length > 0);
   if (lines.length === 0)
     return <p className="editor__hint">{translateApiNames(t('editor.console.empty'), language)}</p>;
   return (

@@ -43,6 +43,7 @@ export function RunPane({ cluster, caption, playback, Steps, Violation }: RunPan
   const { isStarting } = useStore(runStore);
   const failure = useOpenedFailure();
   const isViolation = useStore(app.stores.view, ({ panel }) => panel === 'violation');
+  const hasDialog = useStore(app.stores.time, ({ sheet }) => sheet !== null);
   // Without a program, the open run only supplies the settings for the first one.
   const hasRun = app.session.scenario.program !== undefined;
   const isExplained = selected === 'run' && (isViolation || failure?.cause !== undefined);
@@ -68,7 +69,7 @@ export function RunPane({ cluster, caption, playback, Steps, Violation }: RunPan
     </LazyBoundary>
   ) : (
     <>
-      {cluster}
+      <div className="run-pane__stage">{cluster}</div>
       {isViolation ? (
         <>
           <StateChanges />
@@ -90,6 +91,8 @@ export function RunPane({ cluster, caption, playback, Steps, Violation }: RunPan
       className="code-pane run-pane"
       aria-label={label}
       data-explained={isExplained}
+      data-failure-steps={isExplained && !isViolation}
+      data-dialog={hasDialog}
       data-tab={selected}
       data-stage={hasRun && Panel === null}
     >
@@ -126,7 +129,7 @@ export function RunPane({ cluster, caption, playback, Steps, Violation }: RunPan
           </SectionBoundary>
         </div>
       )}
-      {hasRun && playback}
+      {hasRun && <div className="run-pane__playback">{playback}</div>}
     </section>
   );
 }
