@@ -68,7 +68,7 @@ const MODES: Record<string, Config> = {
     projects: [
       {
         name: 'matrix',
-        testMatch: ['matrix', 'steps', 'variants', 'workloads'].map(
+        testMatch: ['grids', 'matrix', 'steps', 'variants', 'workloads'].map(
           (name) => `**/${name}.shots.ts`,
         ),
       },

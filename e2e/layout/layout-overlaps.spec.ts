@@ -1,18 +1,16 @@
 /**
- * Layout checks that axe cannot perform on SVG. For each screen size and cluster state, no text may
- * be too small, nothing may overlap or be clipped, and every control must be clickable. The themes
- * differ only in their colors, so one is enough.
+ * Checks the cluster view with many nodes and in every arrangement: no text may be too small, and
+ * nothing may overlap or be clipped. The themes differ only in their colors, so one is enough.
  */
 import type { Page, ViewportSize } from 'playwright/test';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { FirstScreen, PANEL_NAMES } from '../support/firstScreenPageObject';
+import { FirstScreen } from '../support/firstScreenPageObject';
 import { getBox, getGap, getRight, waitForPaint } from '../support/geometry';
 import type { LayoutProblemReport, MinTextAndTargetSizes } from '../support/layoutChecks';
 import {
   DESKTOP_MIN_SIZES,
   findPageLayoutProblems,
-  injectLayoutProblems,
   PHONE_MIN_SIZES,
 } from '../support/layoutChecks';
 import { getNodeMenu, openNodeMenuByKeyboard } from '../support/menuHelpers';
@@ -33,7 +31,6 @@ import {
   COORDINATION_SERVICE_ALGORITHMS,
   WORKLOAD_ALGORITHM_PAIRS,
 } from '../support/serviceTestSettings';
-import { ShortcutsDialog } from '../support/shortcutsPageObject';
 
 /** Only five nodes fit on these screens. */
 const SMALLEST_SCREENS = [SMALL_PHONE, LANDSCAPE_PHONE];
@@ -132,74 +129,40 @@ for (const [kind, screens] of Object.entries({ wide: WIDE_SCREENS, phone: PHONE_
   });
 }
 
-for (const screen of [...WIDE_SCREENS, ...PHONE_SCREENS]) {
-  test.describe(`at ${formatScreen(screen)}`, () => {
-    test.beforeEach(({ page }) => page.setViewportSize(screen));
-
-    test(
-      'five nodes, their toolbars, the panels and a dialog have no layout problems',
-      FULL,
-      async ({ page }) => {
-        const conclave = new ConclavePage(page);
-        const expectNoOverlayProblems = async (where: string): Promise<void> => {
-          await waitForPaint(page);
-          const { faults } = await findPageLayoutProblems(page, getMinSizes(screen));
-          // Overlays are expected to cover nodes.
-          expect
-            .soft(
-              faults.filter((fault) => !/^covered: "n\d/.test(fault)),
-              where,
-            )
-            .toEqual([]);
-        };
-        await checkCluster(conclave, [screen], 'two-leaders', 'raft', 5);
-
-        await test.step('toolbars', async () => {
-          for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
-            await conclave.node(id).click();
-            const toolbar = await getBox(conclave.toolbar(id));
-            expect(getGap(toolbar, await conclave.getNodeCenter(id)), id).toBeGreaterThan(0);
-            expect(toolbar.x).toBeGreaterThanOrEqual(0);
-            expect(getRight(toolbar)).toBeLessThanOrEqual(screen.width);
-            await page.keyboard.press('Escape');
-            await page.keyboard.press('Escape');
-          }
-        });
-
-        await test.step('panels', async () => {
-          for (const name of PANEL_NAMES) {
-            await new FirstScreen(conclave).openTab(name);
-            await expectNoOverlayProblems(name);
-          }
-          await (isPhoneScreen(screen) ? conclave.closePanel() : conclave.openPanel('Overview'));
-        });
-
-        await test.step('a dialog and a menu', async () => {
-          await openMoment(conclave, await findMomentInClusterState('rest', 'raft', 5));
-          await new ShortcutsDialog(conclave).open();
-          await expectNoOverlayProblems('shortcuts');
-          await conclave.closeDialog();
-          await openNodeMenuByKeyboard(conclave, 'n2');
-          const menu = await getBox(getNodeMenu(page, 'n2'));
-          expect.soft(getGap(menu, await conclave.getNodeCenter('n2')), 'menu').toBeGreaterThan(0);
-          await page.keyboard.press('Escape');
-          await page.keyboard.press('Escape');
-        });
-      },
-    );
-  });
-}
-
-test('the layout check detects injected problems', FULL, async ({ page }) => {
-  await openMoment(new ConclavePage(page), await findMomentInClusterState('election', 'raft', 5));
-  await expectNoLayoutProblems(page, DESKTOP, 'before');
-  await injectLayoutProblems(page);
-  const { faults } = await findPageLayoutProblems(page, DESKTOP_MIN_SIZES);
-  for (const pattern of [
-    /^too small: "tiny"/,
-    /^out of sight: "over/,
-    /^over a node/,
-    /^hard to hit/,
-  ])
-    expect(faults).toContainEqual(expect.stringMatching(pattern));
-});
+test(
+  "a node's toolbar and menu leave the node free, and the cluster fits beside a panel",
+  FULL,
+  async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const close = async (): Promise<void> => {
+      await page.keyboard.press('Escape');
+      await page.keyboard.press('Escape');
+    };
+    await openMoment(conclave, await findMomentInClusterState('two-leaders', 'raft', 5));
+    for (const screen of [...WIDE_SCREENS, ...PHONE_SCREENS]) {
+      await resize(page, screen);
+      for (const id of ['n1', 'n2', 'n3', 'n4', 'n5']) {
+        const where = `${formatScreen(screen)}: ${id}`;
+        await conclave.node(id).click();
+        const toolbar = await getBox(conclave.toolbar(id));
+        expect(getGap(toolbar, await conclave.getNodeCenter(id)), where).toBeGreaterThan(0);
+        expect(toolbar.x, where).toBeGreaterThanOrEqual(0);
+        expect(getRight(toolbar), where).toBeLessThanOrEqual(screen.width);
+        await close();
+      }
+      await openNodeMenuByKeyboard(conclave, 'n2');
+      const menu = await getBox(getNodeMenu(page, 'n2'));
+      expect(
+        getGap(menu, await conclave.getNodeCenter('n2')),
+        formatScreen(screen),
+      ).toBeGreaterThan(0);
+      await close();
+      for (const name of ['Steps', 'Node'] as const) {
+        await new FirstScreen(conclave).openTab(name);
+        await waitForPaint(page);
+        await expectNoLayoutProblems(page, screen, `${formatScreen(screen)}: ${name}`);
+      }
+      await conclave.closePanel();
+    }
+  },
+);

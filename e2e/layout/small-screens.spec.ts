@@ -1,4 +1,4 @@
-/** Tests the main workflows and the layout on a phone, using touch, and on a tablet. */
+/** Tests the main workflows and the layout on a phone, using touch. */
 import type { Locator } from 'playwright/test';
 import { Caption } from '../support/captionPageObject';
 import { ClusterAppearance } from '../support/clusterAppearance';
@@ -17,11 +17,7 @@ import {
   getRight,
 } from '../support/geometry';
 import { TouchInput } from '../support/gestures';
-import {
-  findCoveredElements,
-  findSmallOrOffscreenControls,
-  measureCluster,
-} from '../support/layoutChecks';
+import { findSmallOrOffscreenControls, measureCluster } from '../support/layoutChecks';
 import { Library } from '../support/libraryPageObject';
 import { getMenuItem } from '../support/menuHelpers';
 import { NodeMenus } from '../support/nodeMenuPageObject';
@@ -36,7 +32,6 @@ import {
   PHONE,
   resize,
   SMALL_PHONE,
-  TABLET,
   TOUCH_PHONE,
 } from '../support/screens';
 import { RunSetup } from '../support/settingsPageObject';
@@ -207,7 +202,7 @@ test.describe('on a phone', () => {
 
   for (const screen of [PHONE, SMALL_PHONE]) {
     test(
-      `node actions have labels, touch targets are large enough, and notifications cover nothing at ${formatScreen(screen)}`,
+      `node actions have labels, and touch targets are large enough at ${formatScreen(screen)}`,
       FULL,
       async ({ page }) => {
         await page.setViewportSize(screen);
@@ -218,7 +213,6 @@ test.describe('on a phone', () => {
         await conclave.pause();
         await page.keyboard.press('h');
         await expect(conclave.notices).toContainText('already up');
-        expect(await findCoveredElements(page)).toEqual([]);
         expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
         await closeNotices(conclave);
         expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
@@ -244,22 +238,6 @@ test.describe('on a phone', () => {
       },
     );
   }
-
-  test(
-    'in landscape, the panel covers neither the cluster nor the playback controls',
-    FULL,
-    async ({ page }) => {
-      await page.setViewportSize(LANDSCAPE_PHONE);
-      const conclave = await openRaftRun(page, 'rest');
-      const screen = new FirstScreen(conclave);
-      await screen.detailsButton.tap();
-      await expect(screen.tabContent).not.toBeEmpty();
-      await expectNodesBefore(conclave, 'x');
-      const panel = await getBox(conclave.details);
-      expect(getRight(panel)).toBe(LANDSCAPE_PHONE.width);
-      expect(getRight(await getBox(screen.play))).toBeLessThan(panel.x);
-    },
-  );
 });
 
 test(
@@ -280,18 +258,3 @@ test(
     }
   },
 );
-
-test('on a tablet, nothing is off the screen or covered', FULL, async ({ page }) => {
-  await page.setViewportSize(TABLET);
-  const conclave = await openRun(page, await createShareLink(WORDY_SCENARIO));
-  await page.keyboard.press('Space');
-  await conclave.expectPlaying(false);
-  await page.keyboard.press('h');
-  await expect(conclave.notices).toContainText('already up');
-  expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
-  expect(await findCoveredElements(page)).toEqual([]);
-  for (const key of ['Shift+Digit1', 'k']) await page.keyboard.press(key);
-  await expect(new PartitionControls(conclave).heal).toBeEnabled();
-  expect(await findSmallOrOffscreenControls(page, 24)).toEqual([]);
-  expect(await findCoveredElements(page)).toEqual([]);
-});

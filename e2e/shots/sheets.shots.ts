@@ -5,6 +5,8 @@
 import { existsSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { expect, test } from 'playwright/test';
+import type { Cell } from './contactSheet';
+import { showContactSheet } from './contactSheet';
 import type { ScreenshotViewport, ScreenshotTheme } from './picture';
 import {
   SCREENSHOT_ALGORITHM_IDS,
@@ -16,12 +18,6 @@ import {
   SCREENSHOT_CLUSTER_STATES,
   SCREENSHOT_THEMES,
 } from './picture';
-
-interface Cell {
-  readonly title: string;
-  /** The image as a data URL. */
-  readonly source: string;
-}
 
 const TRANSPARENT_PIXEL =
   'data:image/gif;base64,R0lGODlhAQABAIAAAAAAAP///yH5BAEAAAAALAAAAAABAAEAAAIBRAA7';
@@ -58,28 +54,10 @@ for (const algorithm of SCREENSHOT_ALGORITHM_IDS) {
       }) => {
         const cells = await loadCells(algorithm, size, theme);
         const wide = size.width < 600 ? 390 : 860;
-        await page.setViewportSize({
-          width: SCREENSHOT_NODE_COUNTS.length * (wide + 16) + 16,
-          height: 1000,
-        });
-        await page.evaluate(
-          async ({ all, columns, width }) => {
-            document.body.style.cssText = `margin:16px;display:grid;gap:16px;grid-template-columns:repeat(${columns},${width}px);font:14px sans-serif;background:#888;color:#000`;
-            await Promise.all(
-              all.map(({ title, source }) => {
-                const picture = new Image(width);
-                const cell = document.createElement('figure');
-                const words = document.createElement('figcaption');
-                cell.style.margin = '0';
-                words.textContent = title;
-                picture.src = source;
-                cell.append(words, picture);
-                document.body.append(cell);
-                return picture.decode();
-              }),
-            );
-          },
-          { all: cells, columns: SCREENSHOT_NODE_COUNTS.length, width: wide },
+        await showContactSheet(
+          page,
+          cells,
+          SCREENSHOT_NODE_COUNTS.map(() => wide),
         );
         const name = `${SCREENSHOT_FOLDER}/sheet-${algorithm}-${formatViewport(size)}-${theme}`;
         await page.screenshot({ path: `${name}.png`, fullPage: true });
