@@ -1,4 +1,7 @@
-/** Builds every URL that is meant for someone else: on the course site if one was entered, and otherwise on this page. */
+/**
+ * Builds every URL that is meant for someone else: on the course site if one was entered, and otherwise on this page.
+ * Show `LinkReach` beside such a URL.
+ */
 import { useSyncExternalStore } from 'react';
 import { LINK_REACH_TEXTS, getLinkReach } from '../../scenario/links/linkReach';
 import { isTrackingParameter } from '../../scenario/links/repairLink';

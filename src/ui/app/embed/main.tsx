@@ -2,6 +2,7 @@
  * The entry point of `embed.html`, which shows one run inside another site. It is bundled as a
  * single script, because a sandboxed iframe without an origin cannot load modules. It never uses
  * browser storage.
+ * It must not import the page's layout or the dialogs, or they are bundled with it.
  */
 import '@fontsource-variable/atkinson-hyperlegible-next/wght.css';
 import '@fontsource-variable/atkinson-hyperlegible-mono/wght.css';

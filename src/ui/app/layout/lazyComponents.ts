@@ -1,6 +1,7 @@
 /**
  * Components that load on first use and are prefetched once the page is idle. A failed load is
  * retried on the next use and does not affect the run.
+ * The first load is limited by `npm run size`.
  */
 import type { App } from '../../state/context/appContext';
 import { loadLinkCodec } from '../../state/persistence/openRuns';

@@ -1,4 +1,8 @@
-/** Starts the page of a SCORM package, which has one activity and no way to the rest of the site. */
+/**
+ * Starts the page of a SCORM package, which has one activity and no way to the rest of the site.
+ * It is the ordinary build with `isScormPackage` set. Its storage is in memory, and an
+ * `ActivityPlayer` says what the LMS saves and what the score is.
+ */
 import { createRoot } from 'react-dom/client';
 import { ScormBar } from '../scorm-player/ScormBar';
 import { startScormSession } from '../scorm-player/scormSession';

@@ -1,4 +1,8 @@
-/** Starts and changes comparisons. Every change keeps the other clusters and the faults. */
+/**
+ * Starts and changes comparisons. Every change keeps the other clusters and the faults.
+ * Compare all five replaces Simulate's run, which waits as `replacedRun` in the view store and the
+ * history entry until the user exits.
+ */
 import { hasSetup } from '../../../scenario/library/algorithmEntries';
 import { menuEntries } from '../../../scenario/library/algorithmCatalog';
 import {

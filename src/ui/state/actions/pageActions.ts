@@ -1,6 +1,8 @@
 /**
  * Lists every page-level action. Shortcuts, buttons, the command palette and the Shortcuts dialog all use this list.
  * `CLUSTER_ACTIONS` has the actions on a single node, link or message.
+ * Give a new action a button or an item in `features/menus/` too: a browser test fails if only the
+ * palette offers it. An action that starts a feature calls `app.modes`, which `app/` implements.
  */
 import type { Shortcut } from '../../lib/keyboardShortcuts';
 import { formatShortcut } from '../../lib/keyboardShortcuts';

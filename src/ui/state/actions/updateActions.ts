@@ -1,4 +1,8 @@
-/** Switches an open page to the version that the host has now. */
+/**
+ * Switches an open page to the version that the host has now.
+ * A chunk that is missing after a deployment causes one reload, and so does a link that fails while
+ * the host has another version.
+ */
 import { offlineTexts } from '../../../i18n/en/offline';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';

@@ -1,4 +1,7 @@
-/** The display name of a scenario's algorithm. */
+/**
+ * The display name of a scenario's algorithm.
+ * It depends on the parameters too, so do not look a name up by the algorithm's ID.
+ */
 import i18next from 'i18next';
 import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import type { Scenario } from '../../../scenario/types';

@@ -2,6 +2,8 @@
  * Converts wall-clock time to simulated time and moves the playhead on each frame. It carries
  * fractional microseconds between frames, eases speed changes and spreads long seeks over several
  * frames. `StepPacer` says where it stops. It does not draw.
+ * Automatic speed slows down at once and speeds up gradually, because a vote is in flight for only
+ * 5 to 15 virtual ms.
  */
 import type { Micros } from '../../../engine/protocol';
 import { getRunHistory } from '../../../narration/runHistoryIndex';

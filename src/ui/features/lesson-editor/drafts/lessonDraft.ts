@@ -1,6 +1,9 @@
 /**
  * A lesson being edited. Unlike a lesson document, its scenes have keys and its texts may be empty.
  * `draftToLesson` omits the unfinished parts on export.
+ * A part names its source scene by key, and gets `sameRunAs` only on export. A stored draft must
+ * pass the lesson schema, or it cannot be read back, so forms write only valid values.
+ * `checkDraft.ts` finds the other problems.
  */
 import { generateRandomId } from '../../../lib/randomId';
 import type {

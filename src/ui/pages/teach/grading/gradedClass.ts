@@ -1,4 +1,7 @@
-/** What the grading page needs from each kind of activity. */
+/**
+ * What the grading page needs from each kind of activity.
+ * Changed marks are applied afterward, so they survive regrading.
+ */
 import type { ClassGrades } from '../../../../grading/gradeTypes';
 import type { Roster } from '../../../../grading/rosters/roster';
 import type { InputFile } from '../../../../grading/submissions/submissionFiles';
