@@ -28,6 +28,7 @@ export type StorageKey =
   | `marks.${string}`
   | `passed.${string}`
   | `program.${string}`
+  | `scenario.${string}`
   | `variants.${string}`;
 
 /** Session storage belongs to one tab, and lasts until the tab closes. */

@@ -6,16 +6,15 @@ import { createStore } from 'zustand/vanilla';
 import type { LessonDraft } from './lessonDraft';
 import { generateRandomId } from '../../../lib/randomId';
 import { EMPTY_LESSON_DRAFT } from './lessonDraft';
-import type { DraftStorage } from './draftSummaries';
+import type { DraftStorage } from '../../../state/drafts/draftEntries';
+import {
+  compareWithStoredVersion,
+  deleteDraft,
+  incrementVersionVector,
+} from '../../../state/drafts/draftEntries';
 import { listStoredDrafts } from './draftSummaries';
 import type { StoredDraft } from './draftStorage';
-import {
-  incrementVersionVector,
-  compareWithStoredVersion,
-  saveDraft,
-  loadDraft,
-  deleteDraft,
-} from './draftStorage';
+import { loadDraft, saveDraft } from './draftStorage';
 
 export interface DraftStoreState extends StoredDraft {
   /** The key of the lesson scene that is expanded in the editor, or null if all are collapsed. */
