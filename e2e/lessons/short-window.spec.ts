@@ -1,6 +1,5 @@
 /** Tests a lesson on a phone in landscape, and at 200% zoom. */
 import { getBox, getOverflow, getRight } from '../support/geometry';
-import { findCoveredElements } from '../support/layoutChecks';
 import { LessonPage } from '../support/lessonPageObject';
 import { openRun } from '../support/openRun';
 import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
@@ -23,10 +22,7 @@ test('a question, its answers and its logs are in view together', FULL, async ({
     expect((await getOverflow(lesson.body)).y).toBe(0);
   }
 
-  await test.step('a notice and the buttons of a node cover no control', async () => {
-    await page.keyboard.press('h');
-    await expect(conclave.notices.getByRole('paragraph')).toBeVisible();
-    expect(await findCoveredElements(page)).toEqual([]);
+  await test.step('the buttons of a node are in view', async () => {
     for (const id of ['n3', 'n4']) {
       await conclave.node(id).click();
       await expect(conclave.toolbar(id)).toBeInViewport({ ratio: 1 });

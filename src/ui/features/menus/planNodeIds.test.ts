@@ -1,3 +1,4 @@
+/** Tests what typing IDs does to a scenario. */
 import { describe, expect, it } from 'vitest';
 import { parseIds } from '../../../scenario/exercise/parseIds';
 import { createSession } from '../../../session/createSession';
