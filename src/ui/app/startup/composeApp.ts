@@ -15,8 +15,6 @@ import { createBrowserFrameScheduler, createFrameLoop } from '../../lib/frameLoo
 import { generateSeed } from '../../lib/randomSeed';
 import { createRunOpenSaveApi } from '../../state/persistence/openAndSaveRuns';
 import type { RunControls } from '../../state/player/runControls';
-import { notifyOfScenarioEdit } from '../../state/player/scenarioEditNotices';
-import { editScenarioAndTopology } from '../../state/player/editScenario';
 import { createRunControls } from '../../state/player/runControls';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { createGestureState } from '../../state/context/gestureState';
@@ -69,6 +67,10 @@ function createPageApp(
     // An action may finish after the user has gone to another page.
     address: { ...router.autosave, edited: () => void (isShown() && router.autosave.edited()) },
     edit: async (change) => {
+      const [{ editScenarioAndTopology }, { notifyOfScenarioEdit }] = await Promise.all([
+        import('../../state/player/editScenario'),
+        import('../../state/player/scenarioEditNotices'),
+      ]);
       const before = guide.getState().restoreLimit(session.toScenario());
       const after = await editScenarioAndTopology(before, change);
       const from = change.algorithm === undefined ? 'firstLeader' : 'start';
