@@ -120,6 +120,14 @@ const ALLOWED_IMPORTS = {
     ],
     packages: [],
   },
+  comments: {
+    internal: [
+      SHARED_TYPES,
+      COMMAND_TABLE,
+      ...modulePaths('scenario', 'session', 'narration', 'lib'),
+    ],
+    packages: [],
+  },
   drawing: {
     internal: [
       SHARED_TYPES,
@@ -147,7 +155,7 @@ const ALLOWED_IMPORTS = {
       '^src/scenario/library/algorithmEntries\\.ts$',
       SHARED_TYPES,
       ...modulePaths('session', 'narration', 'drawing', 'render', 'i18n', 'styles', 'lib'),
-      ...modulePaths('lessons', 'measure'),
+      ...modulePaths('lessons', 'measure', 'comments'),
     ],
     packages: [
       'react',
@@ -222,7 +230,7 @@ const ALLOWED_IMPORTS = {
         'narration',
       ),
       ...modulePaths('drawing', 'render', 'export', 'lessons', 'i18n', 'styles', 'programs'),
-      ...modulePaths('assignments', 'diagnosis', 'grading', 'measure'),
+      ...modulePaths('assignments', 'diagnosis', 'grading', 'measure', 'comments'),
       '^src/fuzz/search/',
     ],
     packages: null,
@@ -236,6 +244,7 @@ const ALLOWED_IMPORTS = {
         'session',
         'experiments',
         'narration',
+        'comments',
         'lessons',
         'properties',
         'workloads',
@@ -257,7 +266,7 @@ const ALLOWED_IMPORTS = {
 
 /** Tests of these modules set up complete runs, so they may import any module that does not need a DOM. */
 const HEADLESS_MODULES =
-  'sdk|algorithms|workloads|properties|scenario|programs|measure|session|experiments|fuzz|narration|drawing|lessons|diagnosis|assignments|grading|cli|tests';
+  'sdk|algorithms|workloads|properties|scenario|programs|measure|session|experiments|fuzz|narration|comments|drawing|lessons|diagnosis|assignments|grading|cli|tests';
 const HEADLESS_PATHS = [
   modulePath('lib'),
   modulePath('engine'),

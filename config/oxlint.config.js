@@ -12,7 +12,7 @@ const DETERMINISTIC_MODULES =
     ',',
   );
 /** Adds the modules that only draw or describe a run. They are pure too, but may use inexact math such as `Math.sin`. */
-const PURE_MODULES = [...DETERMINISTIC_MODULES, 'narration', 'drawing', 'lessons'];
+const PURE_MODULES = [...DETERMINISTIC_MODULES, 'narration', 'comments', 'drawing', 'lessons'];
 const TESTS = ['**/*.test.{ts,tsx}', '**/testing/**', '**/tests/**'];
 const getModuleGlobs = (modules) => modules.map((name) => `src/${name}/**/*.{ts,tsx}`);
 
@@ -260,7 +260,7 @@ export default defineConfig({
     },
     { files: ['src/cli/**'], rules: { 'no-console': 'off' } },
     {
-      files: getModuleGlobs(['narration', 'drawing', 'lessons']),
+      files: getModuleGlobs(['narration', 'comments', 'drawing', 'lessons']),
       excludeFiles: TESTS,
       rules: {
         'no-restricted-globals': ['error', ...IMPURE_GLOBALS],

@@ -121,11 +121,17 @@ function addCaption(
   { when, text }: ImageCaption,
   width: number,
   y: number,
+  maxHeight: number,
 ): number {
   const whenPx = when === '' ? 0 : estimateTextWidth(when, CAPTION_PX) * 0.82 + 14;
-  const lines = wrapBalancedLines(text, CAPTION_PX, width - 2 * MARGIN, whenPx);
-  const at = (line: number): number => y + line * CAPTION_LINE + 21;
-  const look = { 'font-size': CAPTION_PX, fill: 'var(--ink)' };
+  const wrap = (scale: number): string[] =>
+    wrapBalancedLines(text, CAPTION_PX * scale, width - 2 * MARGIN, whenPx);
+  // A long comment gets a smaller font.
+  const scale =
+    [1, 0.85, 0.7].find((one) => wrap(one).length * CAPTION_LINE * one <= maxHeight) ?? 0.6;
+  const lines = wrap(scale);
+  const at = (line: number): number => y + (line * CAPTION_LINE + 21) * scale;
+  const look = { 'font-size': CAPTION_PX * scale, fill: 'var(--ink)' };
   if (when !== '') {
     const small = { 'font-size': CAPTION_PX * 0.82, fill: 'var(--muted)' };
     appendSvgNode(parent, 'text', { x: MARGIN, y: at(0), ...small }, `${when}:`);
@@ -138,7 +144,7 @@ function addCaption(
       line,
     );
   });
-  return lines.length * CAPTION_LINE;
+  return lines.length * CAPTION_LINE * scale;
 }
 
 /**
@@ -196,7 +202,7 @@ export function drawStageWithLegendAndCaption(
   const lines = height === null ? (entries.at(-1)?.line ?? -1) + 1 : LEGEND_LINES;
   addLegend(shape, entries, scene.height);
   const captionY = scene.height + lines * LEGEND_LINE + GAP;
-  const captionPx = addCaption(shape, caption, width, captionY);
+  const captionPx = addCaption(shape, caption, width, captionY, (height ?? Infinity) - captionY);
   return {
     shape,
     width,

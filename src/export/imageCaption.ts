@@ -1,4 +1,5 @@
 /** Builds the caption under an exported image, and wraps SVG text into lines. */
+import { getCurrentComment } from '../comments/placeComments';
 import {
   findWhyRunIsStuck,
   isScenarioEndTimeReached,
@@ -33,6 +34,8 @@ export function buildImageCaption(
   { say, instant }: ExportTextFormatter,
   pace: number | 'auto' | null,
 ): ImageCaption {
+  const comment = pace === null ? getCurrentComment(run) : null;
+  if (comment !== null) return { when: '', text: comment };
   const round = hasRounds(run)
     ? getRoundCaption(run, say, pace !== null, MAX_CAPTION_LENGTH)
     : null;

@@ -32,6 +32,7 @@ export const MAX_DOCUMENT_INTEGER = 1_000_000;
 export const MAX_COMPARED_CLUSTERS = 6;
 /** Maximum number of playback hints in a scenario's `watch` list. */
 export const MAX_PLAYBACK_HINTS = 50;
+export const MAX_COMMENTS = 50;
 
 /** The maximum length of a single-line label. */
 export const MAX_LABEL_CODE_POINTS = 80;

@@ -44,6 +44,7 @@ import {
   loadProgramWithWorkload,
   parseWorkloadKind,
 } from './loadWorkload';
+import { omitFaultyComments } from './validation/omitFaultyComments';
 import { MISSING_PROGRAM, parseAlgorithmId, validateScenario } from './validation/validateScenario';
 import { looksLikeJsonObject } from './parsing/detectDocument';
 
@@ -208,9 +209,12 @@ async function openDecoded(decoded: Result<DecodedShareLink>): Promise<Result<Lo
   const runs = combineLinkRunValidations(await Promise.all([first, ...beside].map(loadRun)));
   if (!runs.ok) return runs;
   const [run, ...others] = runs.value;
+  const notes: Problem[] = [];
+  omitFaultyComments(first.document, notes);
   return addSuggestedIdNotes({
     ok: true,
     value: { ...(run as LoadedScenario), ...(others.length > 0 && { beside: others }) },
+    ...(notes.length > 0 && { notes }),
   });
 }
 

@@ -139,6 +139,17 @@ export interface ProgramOptions {
   readonly timeLimitMs?: number;
 }
 
+/** A remark on one step. Without a condition, the step is that of the command `after`, or the start. */
+export interface ScenarioComment extends Partial<EventCondition> {
+  /** The ID of the command from which the condition is counted. */
+  readonly after?: string;
+  /** The step's time when the comment was attached. The search for it ends at the next later command. */
+  readonly atMs?: number;
+  /** The step's row at that time, which is shown if the step changes. */
+  readonly was?: string;
+  readonly say: string;
+}
+
 /** Everything that determines a run, plus descriptive metadata. */
 export interface Scenario {
   readonly v: ScenarioVersion;
@@ -194,6 +205,7 @@ export interface Scenario {
    * `say` appears.
    */
   readonly watch?: readonly { readonly beat: number; readonly say: string }[];
+  readonly comments?: readonly ScenarioComment[];
   readonly notes?: string;
   readonly view?: SavedViewSettings;
 }

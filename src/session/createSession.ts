@@ -39,6 +39,7 @@ import type {
   Election,
   Playhead,
   LeadershipPeriod,
+  RunAnnotations,
   RunEndInfo,
   LeadershipClaim,
   Session,
@@ -337,6 +338,20 @@ class SessionImpl implements Session {
     this.seekUs(Math.min(playhead.us, this.recorder.reachedUs));
     this.remember({ kind: event < 0 ? 'edit' : 'act', action: null }, before, event);
     return true;
+  }
+
+  annotate({ commands = this.log.commands, dropsHighlight, ...changes }: RunAnnotations): void {
+    const before = this.version();
+    const { name, comments, point, ...rest } = { ...this.document, ...changes };
+    const scenario = {
+      ...rest,
+      ...(!hasSameScript(before.commands, commands) && { commands }),
+      ...(name && { name }),
+      ...(point && !dropsHighlight && { point }),
+      ...(comments?.length && { comments }),
+    };
+    this.goTo({ ...before, scenario, commands }, -1);
+    this.remember({ kind: 'act', action: null }, before, -1);
   }
 
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void {

@@ -17,7 +17,7 @@ import type {
 import type { RunLimitReason } from '../engine/runLimits';
 import type { CommandRecord, Playhead, RecordedRunView } from '../measure/types';
 import type { PropertyResult } from '../properties/types';
-import type { ShareLinkContent, Scenario } from '../scenario/types';
+import type { ShareLinkContent, Scenario, ScenarioComment } from '../scenario/types';
 
 /** Read-only access to a run and its playback position. */
 export interface RunView extends RecordedRunView {
@@ -81,6 +81,16 @@ export interface UndoableChange {
   readonly action: CommandAction | null;
 }
 
+/** What the user says about a run. An empty name or list removes it. */
+export interface RunAnnotations {
+  readonly name?: string;
+  readonly comments?: readonly ScenarioComment[];
+  /** The run's commands, with the IDs to which the comments refer. */
+  readonly commands?: readonly Command[];
+  /** Set when the comments take the place of the scenario's highlight. */
+  readonly dropsHighlight?: boolean;
+}
+
 /** A run that the user can play, seek and modify. All times are virtual. */
 export interface Session extends RunView {
   /**
@@ -128,6 +138,8 @@ export interface Session extends RunView {
    * Another script or time limit makes it a new `scenario`. Returns false if no command changed.
    */
   amend(commands: readonly Command[], untilMs?: number): boolean;
+  /** Changes the name or the comments, as one undo step. The events and the playhead stay. */
+  annotate(changes: RunAnnotations): void;
   undo(): UndoableChange | null;
   redo(): UndoableChange | null;
   readonly canUndo: boolean;

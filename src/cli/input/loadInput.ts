@@ -201,6 +201,8 @@ export async function loadScenarioInput(
   if (warning !== null)
     io.log(`Warning: ${getSourceLabel(source)}: ${formatValidationProblem(warning)}`);
   for (const note of loaded.notes ?? []) io.log(`Note: ${formatValidationProblem(note)}`);
+  if (loaded.value.scenario.comments !== undefined)
+    await (await import('./warnAboutComments')).warnAboutComments(loaded.value, io);
   const others = loaded.value.beside?.map(({ algorithm }) => algorithm.id) ?? [];
   if (others.length > 0) {
     const all = [loaded.value.algorithm.id, ...others].join(' and ');

@@ -40,7 +40,7 @@ function mapValues<T>(byName: Readonly<Record<string, T>>, map: (one: T) => T): 
 /** Returns the scenario's settings without its script, its texts, and faults that are not allowed. */
 export function getSearchSettings(scenario: Scenario, faults: readonly SearchFault[]): Scenario {
   const { name: _name, about: _about, notes: _notes, watch: _watch, ...withoutTexts } = scenario;
-  const { point: _point, view: _view, ...script } = withoutTexts;
+  const { point: _point, comments: _comments, view: _view, ...script } = withoutTexts;
   const { commands = [], untilMs: _until, shiftMs: _shift, ...settings } = script;
   const filterLink = <T extends NetworkLinkSettings>(link: T): T => ({
     ...link,

@@ -21,6 +21,7 @@ export const noticeTexts = {
   'message.none': 'No messages are in flight.',
   'notice.noLeader': 'There is no leader right now. Select a node first.',
   'notice.noNextLeader': 'No new leader will be elected in the next 60 s or before the run ends.',
+  'notice.pausedAtComment': 'Paused at a comment.',
   'notice.pausedAtHighlight': 'Paused at this scenario’s highlight.',
   'notice.continue': 'Continue',
   'notice.noStep': 'There are no more steps in the next 60 s or before the run ends.',

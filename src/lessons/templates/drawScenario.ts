@@ -46,7 +46,7 @@ function removeDrawnParts(
     ...(vary.down !== undefined && { down: down.filter((id) => id === leader) }),
   };
   return {
-    ...omit(base, ['name', 'about', 'notes', 'point', 'watch', 'view']),
+    ...omit(base, ['name', 'about', 'notes', 'point', 'watch', 'comments', 'view']),
     // A leader, terms and votes belong to the history that produced the base's logs.
     initial: omit(initial, hasNewLogs ? ['logs', 'leader', 'terms', 'votedFor'] : []),
     params: omit(base.params ?? {}, [hasNewStarters && definition?.startersParam]),

@@ -10,11 +10,11 @@ export interface RankedNode {
 }
 
 /**
- * Each of `nodes` takes the place of the node at its position, in the setup, edges, parameters and
- * commands, but not in `point` or `view`.
+ * Each of `nodes` takes the place of the node at its position, in the setup, edges, parameters,
+ * commands and the comments' conditions, but not in `point` or `view`.
  */
 export function renameNodes(scenario: Scenario, nodes: readonly RankedNode[]): Scenario {
-  const { nodes: before, commands, params, topology } = scenario;
+  const { nodes: before, commands, comments, params, topology } = scenario;
   const names = new Map(getCandidateIds(before).map((id, at) => [id, nodes[at]?.id]));
   const rename = (id: NodeId): NodeId => names.get(id) ?? id;
   const renameInList = (value: Json): Json =>
@@ -29,6 +29,13 @@ export function renameNodes(scenario: Scenario, nodes: readonly RankedNode[]): S
         topology: { edges: topology.edges.map(([a, b]) => [rename(a), rename(b)] as const) },
       }),
     ...(commands && { commands: swapNodesInCommands(commands, rename) }),
+    ...(comments && {
+      comments: comments.map((comment) => {
+        const { node } = comment;
+        if (node === undefined) return comment;
+        return { ...comment, node: typeof node === 'string' ? rename(node) : node.map(rename) };
+      }),
+    }),
     ...(params && {
       params: Object.fromEntries(
         Object.entries(params).map(([name, value]) => [name, renameInList(value)]),

@@ -27,7 +27,14 @@ export interface EditableExercise {
 }
 
 const NESTED_KEYS = ['params', 'initial', 'counting'] as const;
-const DESCRIPTION_KEYS: readonly string[] = ['name', 'about', 'notes', 'point', 'watch'];
+const DESCRIPTION_KEYS: readonly string[] = [
+  'name',
+  'about',
+  'notes',
+  'point',
+  'watch',
+  'comments',
+];
 
 const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 

@@ -9,15 +9,17 @@ import type {
   LessonAnswerMetadata,
   RunInShareLink,
   Scenario,
+  ScenarioComment,
   SimulatorVersions,
   WorkloadConfig,
 } from '../types';
-import { highlightSchemaFields } from './eventConditionSchema';
+import { eventConditionSchemaFields, highlightSchemaFields } from './eventConditionSchema';
 import type { FieldSchema } from './schemaCombinators';
 import type { ObjectSchemaFactory } from './sharedSchemas';
 import {
   MAX_DESCRIPTION_CODE_POINTS,
   MAX_CLOCK_DRIFT_PPM,
+  MAX_COMMENTS,
   MAX_COMPARED_CLUSTERS,
   MAX_INITIAL_LOG_ENTRIES,
   MAX_NODES,
@@ -42,6 +44,7 @@ import {
 } from './schemaCombinators';
 import {
   booleanSchema,
+  commandIdSchema,
   TIME_BOUNDS,
   POSITIVE_TIME_BOUNDS,
   nodeIdSchema,
@@ -110,6 +113,25 @@ function createProgramSchemaFields(object: ObjectSchemaFactory) {
 /** Reads only the program from a document, because it has to be loaded before the rest can be validated. */
 export const programSchema: FieldSchema<Pick<Scenario, 'language' | 'program' | 'programOptions'>> =
   looseObjectSchema(createProgramSchemaFields(looseObjectSchema));
+
+function createCommentSchema(object: ObjectSchemaFactory): FieldSchema<ScenarioComment> {
+  const sentence = singleLineTextSchema(MAX_SENTENCE_CODE_POINTS);
+  const { when, ...filter } = eventConditionSchemaFields;
+  return object({
+    after: optionalKey(commandIdSchema),
+    when: optionalKey(when),
+    ...filter,
+    atMs: optionalKey(numberSchema(TIME_BOUNDS)),
+    was: optionalKey(sentence),
+    say: sentence,
+  });
+}
+
+/** The strict and the loose schema of one comment. */
+export const commentSchemas = [
+  createCommentSchema(strictObjectSchema),
+  createCommentSchema(looseObjectSchema),
+] as const;
 
 function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario> {
   const rules = createLinkSettingsSchemaFields(object);
@@ -191,6 +213,7 @@ function createScenarioSchema(object: ObjectSchemaFactory): FieldSchema<Scenario
       }),
     ),
     watch: optionalKey(listSchema(watchEntry, 0, MAX_PLAYBACK_HINTS, '"watch" entries')),
+    comments: optionalKey(listSchema(createCommentSchema(object), 0, MAX_COMMENTS, 'comments')),
     notes: optionalKey(multilineTextSchema(MAX_NOTES_CODE_POINTS)),
     view: optionalKey(
       object({

@@ -28,6 +28,7 @@ import {
   failWithProblem,
 } from './validationProblems';
 import { looseScenarioSchema, strictScenarioSchema } from '../schema/scenarioSchema';
+import { omitFaultyComments } from './omitFaultyComments';
 import { checkTopology, listTopologyNotes } from './topologyValidation';
 import { markCommandsWithUnsupportedTargets } from './markUnsupportedCommandTargets';
 
@@ -118,7 +119,9 @@ export function validateScenario(
   }
   const current = migrateSchemaVersion(plain.value);
   if (!current.ok) return current;
-  const shape = parseWithSchema(strictScenarioSchema, looseScenarioSchema, current.value, mode);
+  const commentNotes: Problem[] = [];
+  const checked = omitFaultyComments(current.value, commentNotes);
+  const shape = parseWithSchema(strictScenarioSchema, looseScenarioSchema, checked, mode);
   if (!shape.ok) return shape;
 
   const found = new ValidationProblemCollector();
@@ -151,6 +154,7 @@ export function validateScenario(
     if (found.problems.length === 0) checkInitialTerms(scenario, algorithm, found);
   }
   if (found.problems.length > 0) return failWithProblems(found.problems);
+  notes.push(...commentNotes);
   for (const { path, problem } of algorithm === null
     ? []
     : listScenarioWarnings(scenario, algorithm)) {

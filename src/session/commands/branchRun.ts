@@ -46,7 +46,8 @@ function renumber(kept: readonly CommandRecord[], { trace }: RunView): readonly 
 export function branchRun(run: RunView): RunBranch {
   const { algorithm, commands, playhead } = run;
   const { name: _name, about: _about, notes: _notes, watch: _watch, ...untitled } = run.scenario;
-  const { point: _point, view, counting: _counting, untilMs: _until, ...setup } = untitled;
+  const { point: _point, comments: _comments, ...untold } = untitled;
+  const { view, counting: _counting, untilMs: _until, ...setup } = untold;
   const kept = commands.filter((record) => isKept(record, playhead.event));
   const [event, us] = [Math.max(playhead.event, kept.length), playhead.us];
   const actions: CommandAction[] = [];

@@ -11,6 +11,7 @@ export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
   typeof import('../../../i18n/en/clusterView').stageTexts &
   typeof import('../../../i18n/en/branch').branchTexts &
   typeof import('../../../i18n/en/quizMe').quizMeTexts &
+  typeof import('../../../i18n/en/comments').commentTexts &
   typeof import('../../../i18n/en/compare').compareTexts &
   typeof import('../../../i18n/en/teach/conditionEditor').conditionEditorTexts &
   typeof import('../../../i18n/en/simulate/counterexample').counterexampleTexts &

@@ -39,6 +39,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
         data-caption
         data-long={text.length > LONG_TEXT_LENGTH}
         data-very-long={text.length > VERY_LONG_TEXT_LENGTH}
+        data-written={content.isWritten}
       >
         {when !== '' && (
           <span className="caption__when mono" data-now={!playing && when === now}>

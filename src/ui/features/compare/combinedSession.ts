@@ -143,6 +143,10 @@ export class CombinedSession implements Session {
     throw new Error('Actions in a comparison can only be changed with Undo');
   }
 
+  annotate(): void {
+    throw new Error('A comparison has no name or comments');
+  }
+
   open(): void {
     throw new Error('Exit the comparison before opening another run');
   }

@@ -158,6 +158,7 @@ export function createComparisonControls(
       pauseAndMove(() => seekToAllAnswers(together));
     },
     amend: notifySingleRunOnly,
+    annotate: notifySingleRunOnly,
     hold: notifySingleRunOnly,
     unhold: notifySingleRunOnly,
     nodeMoved: () => time.changed('moved'),

@@ -38,6 +38,18 @@ async function collectFrames(source: AnimationSource, perSecond: number, isWante
 const getCaption = (svg: string): string => /<desc>([^<]*)</.exec(svg)?.[1] ?? '';
 
 describe('animation frames', () => {
+  it('wait at a comment, for as long as the estimate says', async () => {
+    const plain = await createSource({ pace: 100 });
+    const comments = [{ when: 'crashes', say: 'Nobody knows <yet>.' }] as const;
+    const source = { ...plain, scenario: { ...plain.scenario, comments } };
+    const captions = (await collectFrames(source, 4)).map(getCaption);
+    expect(captions.filter((one) => one === 'Nobody knows &lt;yet&gt;.')).toHaveLength(8);
+    expect(captions.at(-1)).not.toContain('Nobody knows');
+    const estimate = async (one: AnimationSource) =>
+      estimateAnimationSeconds(await createTestSession(one.scenario), one);
+    expect(await estimate(source)).toBeCloseTo((await estimate(plain)) + 2);
+  });
+
   it('cover the range at the automatic pace and are deterministic', async () => {
     const source = await createSource();
     const all = await collectFrames(source, 10);

@@ -1,7 +1,9 @@
 /**
  * Renders an animation's frames from a separate session instead of capturing the screen. The
- * session advances at the pace of normal playback, and the last frame is held briefly.
+ * session advances at the pace of normal playback, and waits at each comment and at the last frame.
  */
+import { listShownComments } from '../../../comments/placeComments';
+import type { PlacedComment } from '../../../comments/placeComments';
 import type { Algorithm, Micros } from '../../../engine/protocol';
 import { addBugLabel } from '../../../export/bugLabel';
 import { buildImageCaption } from '../../../export/imageCaption';
@@ -19,6 +21,7 @@ import {
 import { SvgNode, castToDomSvgElement, createHeadlessSvgElement } from '../../../export/svgTree';
 import { advanceAutoPlayback } from '../../../narration/pacing/advanceAutoPlayback';
 import { computeAutoPlaybackSpeed } from '../../../narration/pacing/autoPlaybackSpeed';
+import { getReadingTimeMs } from '../../../narration/pacing/captionReadingTime';
 import { computeAutoPlaybackSeconds } from '../../../narration/pacing/playbackDuration';
 import { buildStageLegend } from '../../../drawing/legend/buildLegend';
 import type { Scenario } from '../../../scenario/types';
@@ -48,15 +51,25 @@ export const FINAL_FRAME_HOLD_SECONDS = 1.5;
 /** Longer animations are impractical for slides. */
 export const MAX_ANIMATION_SECONDS = 60;
 
+const MIN_COMMENT_SECONDS = 2;
+
+const getReadingSeconds = ({ comment }: PlacedComment): number =>
+  Math.max(MIN_COMMENT_SECONDS, getReadingTimeMs(comment.say) / 1000);
+
+const listCommentsIn = (run: RunView, { fromUs, toUs }: AnimationRange): PlacedComment[] =>
+  listShownComments(run).filter(({ us }) => fromUs <= us && us <= toUs);
+
 /**
  * Estimates how many seconds it takes to play a time range. Above `MAX_ANIMATION_SECONDS` the
  * result may be only a lower bound.
  */
-export function estimateAnimationSeconds(
-  run: RunView,
-  { fromUs, toUs, pace }: AnimationRange,
-): number {
-  if (pace !== 'auto') return (toUs - fromUs) / 1000 / pace + FINAL_FRAME_HOLD_SECONDS;
+export function estimateAnimationSeconds(run: RunView, range: AnimationRange): number {
+  const { fromUs, toUs, pace } = range;
+  const heldSeconds = listCommentsIn(run, range).reduce(
+    (sum, one) => sum + getReadingSeconds(one),
+    FINAL_FRAME_HOLD_SECONDS,
+  );
+  if (pace !== 'auto') return (toUs - fromUs) / 1000 / pace + heldSeconds;
   const { routineUs } = run.algorithm.presentation.periods(run.params);
   // First check a cheap lower bound, based on the playback speed of an idle cluster, because
   // stepping through hours of a run is slow.
@@ -64,7 +77,7 @@ export function estimateAnimationSeconds(
   return (
     (lowerBound > MAX_ANIMATION_SECONDS
       ? lowerBound
-      : computeAutoPlaybackSeconds(run, fromUs, toUs)) + FINAL_FRAME_HOLD_SECONDS
+      : computeAutoPlaybackSeconds(run, fromUs, toUs)) + heldSeconds
   );
 }
 
@@ -116,13 +129,22 @@ export async function* renderAnimationFrames(
   };
   const advanceTo = (us: Micros, maxEvents: number): boolean =>
     session.advanceTo(Math.min(us, toUs), maxEvents);
+  const comments = listCommentsIn(session, source);
+  let heldFrames = 0;
   for (let frame = 0; ; frame++) {
+    // A frame may have passed the comment's step.
+    if (heldFrames === 0 && comments[0] !== undefined && comments[0].us <= session.playhead.us) {
+      const placed = comments.shift()!;
+      session.seekEvent(placed.until);
+      playback = { ...playback, exactUs: placed.us };
+      heldFrames = Math.ceil(getReadingSeconds(placed) * perSecond);
+    }
     const wallMs = (1000 * frame) / perSecond;
     renderer.paint(session, view, wallMs);
     const { scene } = renderer;
     if (scene === null) return;
     legend = mergeLegendEntries(legend, buildStageLegend(scene), wallMs);
-    const caption = buildImageCaption(session, speech, pace);
+    const caption = buildImageCaption(session, speech, heldFrames > 0 ? null : pace);
     const painted = { scene, shape: shape.cloneNode(true) };
     const layout = drawStageWithLegendAndCaption(session, speech, caption, painted, height, legend);
     yield renderSvgDocument(
@@ -130,6 +152,7 @@ export async function* renderAnimationFrames(
       { look, transparent: false },
       SLIDE_SIZE_PX.width / width,
     );
+    if (heldFrames > 0 && (--heldFrames > 0 || comments[0]?.us === session.playhead.us)) continue;
     if (session.playhead.us >= toUs || playback.exactUs >= toUs) return;
     if (pace === 'auto')
       playback = advanceAutoPlayback(session, playback, 1 / perSecond, Infinity, advanceTo);

@@ -11,6 +11,7 @@ import { Button } from '../../components/Button';
 import { Select } from '../../components/forms/Select';
 import { useApp } from '../../state/context/appContext';
 import { requestStepsFocus } from '../../state/stores/stepsStore';
+import { CommentButton } from '../comments/CommentButton';
 import { AddCommandForm } from './AddCommandForm';
 import { CommandForm } from './CommandForm';
 import { applyCommands, listEditableCommands, openCommand } from './editFaults';
@@ -67,6 +68,7 @@ export function FaultCard({ edited }: { readonly edited: number | 'new' }): Reac
             {t('faultEditor.remove')}
           </Button>
         )}
+        {record && <CommentButton />}
         <Button label={t('faultEditor.close')} icon={X} iconSize={18} onPress={close} />
       </header>
       {record ? <CommandForm record={record} onRefused={onRefused} /> : <AddCommandForm />}

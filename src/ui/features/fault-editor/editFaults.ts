@@ -56,7 +56,7 @@ function moveLimit(app: App, commands: readonly Command[]): number | undefined {
 /** Shows the command's fields, and the cluster just after it. */
 export function openCommand(app: App, index: number): void {
   const { session, stores, controls } = app;
-  stores.steps.setState({ editedCommand: index });
+  stores.steps.setState({ editedCommand: index, editedComment: null });
   reachLastCommand(app);
   const { us, outcome } = session.commands[index]!;
   if (outcome === null) controls.seekUs(us);

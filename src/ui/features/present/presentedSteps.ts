@@ -1,11 +1,17 @@
 /** Selects the steps at which a presented run stops. */
+import { listRunStops } from '../../../comments/listStops';
+import { listShownComments } from '../../../comments/placeComments';
 import type { Caption } from '../../../narration/captions/runStepCaption';
 import { describeRunStep } from '../../../narration/captions/runStepCaption';
 import { HIGHLIGHT_PHRASE_KEY } from '../../../narration/key-events/keyEventList';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import { getImportantStep, iterateImportantSteps } from '../../../narration/steps/importantSteps';
 import { iterateNews } from '../../../narration/steps/news';
-import { iterateStepsAfter, iterateStepsBefore } from '../../../narration/steps/stepList';
+import {
+  findStepAt,
+  iterateStepsAfter,
+  iterateStepsBefore,
+} from '../../../narration/steps/stepList';
 import type { Playhead, RunView } from '../../../session/types';
 import { getStepOptions } from '../../state/stores/stepsStore';
 import type { App } from '../../state/context/appContext';
@@ -21,11 +27,32 @@ export const isUntouched = ({ commands }: RunView): boolean =>
 
 /** True if the scenario's own steps, such as those of a figure, are the only stops. */
 export const hasOwnSteps = (run: RunView): boolean =>
-  run.scenario.point?.steps !== undefined && isUntouched(run);
+  run.scenario.point?.steps !== undefined && !run.scenario.comments && isUntouched(run);
 
 /** While Steps is shown, each press adds a row, unless a lesson sets the stops. */
 const showsEveryStep = ({ session, stores, guide }: App): boolean =>
   stores.view.getState().panel === 'steps' && !guide.getState().ownsRun && !hasRounds(session);
+
+/** True if the run's faults and comments are the only stops. */
+export const isDemo = ({ session, guide }: App): boolean =>
+  !guide.getState().ownsRun && listShownComments(session).length > 0;
+
+function* iterateDemoStops(
+  run: RunView,
+  events: number,
+  by: 1 | -1,
+): Generator<PresentedStep, void> {
+  const stops = listRunStops(run).filter(({ until }) => until > 0 && until <= run.trace.length);
+  for (const { until, say } of by > 0 ? stops : stops.toReversed()) {
+    if (until > events !== by > 0) continue;
+    const found = findStepAt(run, until);
+    const step = found?.until === until ? found : findStepAt(run, until, { everyEvent: true })!;
+    const { first, us } = step;
+    const phrase = { key: HIGHLIGHT_PHRASE_KEY, values: { say: say ?? '' } };
+    const caption = say ? { phrase, more: null, us, keyEvent: null } : describeRunStep(run, step);
+    yield { event: until, us, first, caption };
+  }
+}
 
 /** Yields the steps after `events` events, or else those that have begun by then, the latest first. */
 export function* iteratePresentedSteps(
@@ -34,7 +61,8 @@ export function* iteratePresentedSteps(
   by: 1 | -1,
 ): Generator<PresentedStep, void> {
   const { session: run } = app;
-  if (!showsEveryStep(app)) return yield* iterateImportantSteps(run, events, by);
+  if (!showsEveryStep(app))
+    return yield* (isDemo(app) ? iterateDemoStops : iterateImportantSteps)(run, events, by);
   const options = getStepOptions(app);
   for (const step of (by > 0 ? iterateStepsAfter : iterateStepsBefore)(run, events, options)) {
     const { first, until, us } = step;

@@ -1,17 +1,20 @@
 /** Prepares the shown run for a presentation. */
+import { listCommentWarnings } from '../../../comments/listStops';
 import { scenarioHighlightHooks } from '../../../narration/key-events/keyEventList';
 import { isAnswerReached } from '../../../session/exercises/exerciseAnswer';
 import type { App } from '../../state/context/appContext';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import { isPlainExercise } from './exerciseRounds';
-import { isUntouched } from './presentedSteps';
+import { isDemo, isUntouched } from './presentedSteps';
 import { computeStart, seekToStop } from './stopNavigation';
 import { watchPlace } from './lecturePlace';
+import { showNotice } from '../../state/stores/noticeStore';
 import { isPresenting, presentationStore } from '../../state/stores/presentationStore';
 
-/** False if the user has changed the run, or has paused it at a moment to show. */
+/** A run with comments begins at its start. Otherwise false if the user has changed the run, or has paused it at a moment to show. */
 function shouldRewind(app: App): boolean {
   const { session, stores, mode } = app;
+  if (isDemo(app) && mode.getState().kind !== 'comparison') return true;
   if (!isUntouched(session)) return false;
   const { playing } = stores.player.getState();
   // The lecturer has usually looked at the answer before.
@@ -32,6 +35,9 @@ export function startPresenting(app: App): void {
   hasStarted = true;
   if (shouldRewind(app)) seekToStop(app.session, computeStart(app.session));
   app.controls.pause();
+  const doubt = app.guide.getState().ownsRun ? '' : listCommentWarnings(app.session).join(' ');
+  if (doubt !== '')
+    showNotice({ key: 'notice.doubt', values: { doubt }, tone: 'alert', way: null });
   const stopWatching = watchPlace(app);
   const unsubscribe = presentationStore.subscribe(() => {
     if (isPresenting()) return;

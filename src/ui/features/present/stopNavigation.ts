@@ -1,4 +1,5 @@
 /** Finds the stops of a presented run or comparison, and plays to them. */
+import { listShownComments } from '../../../comments/placeComments';
 import { MAX_LABELED_CLUSTERS } from '../../../drawing/leader-bar/comparisonSummary';
 import type { Micros } from '../../../engine/protocol';
 import { seekSessionToPosition } from '../../../lessons';
@@ -92,7 +93,8 @@ export function findStopAhead(app: App): Playhead | undefined {
   );
   const endUs =
     getRunEndUs(scenario) ??
-    Math.max(playhead.us, ...commandEnds) + SEARCHED_DETECTIONS * getQuietUs(session);
+    Math.max(playhead.us, ...commandEnds, listShownComments(session).at(-1)?.us ?? 0) +
+      SEARCHED_DETECTIONS * getQuietUs(session);
   // Steps grow with the distance, so that a long lease takes few of them.
   // They halt at each command, or the leader bar would count a later fault too early.
   const getNextUs = (us: Micros): Micros =>

@@ -10,6 +10,7 @@ import type { RunStep } from '../../../narration/steps/stepList';
 import { Button } from '../../components/Button';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useApp, useGuide } from '../../state/context/appContext';
+import { CommentButton } from '../comments/CommentButton';
 import { GlossaryText } from '../glossary/GlossaryText';
 import { AppliedRule } from '../rules/AppliedRule';
 import type { Card } from './buildCard';
@@ -105,9 +106,12 @@ export const StepCard = memo(function StepCard(props: StepCardProps): ReactNode 
         {event !== null && step !== null && step.until <= session.trace.length && (
           <EventPicker events={step.events} event={event} />
         )}
-        <Button className="step-card__all" icon={ListOrdered} onPress={onShowRules}>
-          {t('card.allRules')}
-        </Button>
+        <div className="step-card__buttons">
+          <CommentButton />
+          <Button icon={ListOrdered} onPress={onShowRules}>
+            {t('card.allRules')}
+          </Button>
+        </div>
       </header>
       {card === null ? (
         <p className="step-card__before">{t('card.empty')}</p>

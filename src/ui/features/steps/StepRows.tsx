@@ -1,10 +1,13 @@
 /** The rows as a list box. Choosing a step seeks to it, and choosing a band unfolds its events. */
 import type { KeyboardEvent, ReactNode } from 'react';
-import { useId } from 'react';
+import { Fragment, useId } from 'react';
 import { useTranslation } from 'react-i18next';
+import { getPlacedComments } from '../../../comments/placeComments';
 import { isBand } from '../../../narration/steps/stepRows';
 import type { StepRow } from '../../../narration/steps/stepRows';
 import { useApp } from '../../state/context/appContext';
+import { CommentText } from '../comments/CommentText';
+import { canComment, openComment } from '../comments/editComments';
 import { findEditableCommand } from './EditFaultButton';
 import { BandContent, StepContent } from './RowContent';
 import { getRowKey } from './rowWindow';
@@ -37,6 +40,7 @@ export function StepRows(props: StepRowsProps): ReactNode {
     const row = rows[active + by];
     if (row !== undefined) (by === 0 ? onChoose : onVisit)(row);
   };
+  const comments = app.guide.getState().ownsRun ? [] : getPlacedComments(session);
   const shared = { run: session, revision: session.revision };
   return (
     <div
@@ -48,31 +52,51 @@ export function StepRows(props: StepRowsProps): ReactNode {
       data-keeps-shortcuts
       onKeyDown={onKeyDown}
     >
-      {rows.map((row) => {
+      {rows.map((row, at) => {
         const key = getRowKey(row);
+        // Before any event, and in a round, a comment may have no row of its own.
+        const own = comments.filter(({ until }) => {
+          const last = Math.max(0, until - 1);
+          return row.first <= last && last < (rows[at + 1]?.first ?? row.until);
+        });
         return (
-          <div
-            key={key}
-            id={id + key}
-            className="steps__row"
-            role="option"
-            aria-selected={key === currentKey}
-            aria-setsize={-1}
-            data-row={key}
-            data-kind={isBand(row) ? 'band' : row.isCommand ? 'fault' : 'step'}
-            data-active={key === activeKey || undefined}
-            data-later={row.first >= session.playhead.event || undefined}
-            data-editable={
-              (!isBand(row) && findEditableCommand(app, row) !== undefined) || undefined
-            }
-            onClick={() => onChoose(row)}
-          >
-            {isBand(row) ? (
-              <BandContent {...shared} {...row} isUnfolded={isUnfolded(row)} />
-            ) : (
-              <StepContent {...shared} step={row} sent={sent.get(row.first) ?? []} />
-            )}
-          </div>
+          <Fragment key={key}>
+            <div
+              id={id + key}
+              className="steps__row"
+              role="option"
+              aria-selected={key === currentKey}
+              aria-setsize={-1}
+              aria-describedby={
+                own.map(({ index }) => `${id}comment${index}`).join(' ') || undefined
+              }
+              data-row={key}
+              data-kind={isBand(row) ? 'band' : row.isCommand ? 'fault' : 'step'}
+              data-active={key === activeKey || undefined}
+              data-later={row.first >= session.playhead.event || undefined}
+              data-editable={
+                (!isBand(row) && findEditableCommand(app, row) !== undefined) || undefined
+              }
+              onClick={() => onChoose(row)}
+            >
+              {isBand(row) ? (
+                <BandContent {...shared} {...row} isUnfolded={isUnfolded(row)} />
+              ) : (
+                <StepContent {...shared} step={row} sent={sent.get(row.first) ?? []} />
+              )}
+            </div>
+            {own.map((placed) => (
+              <div
+                key={placed.index}
+                id={`${id}comment${placed.index}`}
+                className="steps__comment"
+                aria-hidden
+                onClick={() => (canComment(app) ? openComment(app, placed) : onChoose(row))}
+              >
+                <CommentText placed={placed} />
+              </div>
+            ))}
+          </Fragment>
         );
       })}
     </div>

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useCallback, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { getPlacedComments } from '../../../comments/placeComments';
 import { stepsTexts } from '../../../i18n/en/steps';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { findStepEvent } from '../../../narration/steps/stepEvents';
@@ -11,7 +12,9 @@ import { cutStep, findStepAt } from '../../../narration/steps/stepList';
 import type { RunStep } from '../../../narration/steps/stepList';
 import { Button } from '../../components/Button';
 import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
+import type { App } from '../../state/context/appContext';
 import { NO_STEP_FILTER, getStepOptions } from '../../state/stores/stepsStore';
+import { CommentCard } from '../comments/CommentCard';
 import { reachLastCommand } from '../fault-editor/editFaults';
 import { FaultCard } from '../fault-editor/FaultCard';
 import { AllRules } from '../step-card/AllRules';
@@ -48,17 +51,24 @@ function useFocus(until: number): { readonly event: number | null; readonly step
   return { event: event < 0 ? null : event, step };
 }
 
+/** Simulates up to the last command or comment, and returns the event count after it. */
+function reachLastEditable(app: App): number {
+  const last = getPlacedComments(app.session).at(-1);
+  if (last !== undefined) app.session.computeTo(last.us, Infinity);
+  return Math.max(reachLastCommand(app), last?.until ?? 0);
+}
+
 export function StepsPanel(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { session, stores, controls } = app;
   useSessionTick();
-  const { filter, editedCommand } = useStore(stores.steps);
+  const { filter, editedCommand, editedComment } = useStore(stores.steps);
   const isPresented = useGuide(({ isProjected }) => isProjected);
   const hidesFuture =
     useGuide(({ getLastShownUs }) => getLastShownUs)(session) <= session.playhead.us;
-  const isEditing = editedCommand !== null;
-  const reached = Math.max(session.furthestPlayed, isEditing ? reachLastCommand(app) : 0);
+  const isEditing = editedCommand !== null || editedComment !== null;
+  const reached = Math.max(session.furthestPlayed, isEditing ? reachLastEditable(app) : 0);
   const until = hidesFuture ? session.playhead.event : reached;
   const { event, step } = useFocus(until);
   const [isFilterOpen, setFilterOpen] = useState(filter !== NO_STEP_FILTER);
@@ -117,14 +127,20 @@ export function StepsPanel(): ReactNode {
           onOpenMessage={openMessage}
         />
       )}
-      {isEditing && (
+      {(isEditing || !isPresented) && (
         <div className="steps__card">
-          <FaultCard edited={editedCommand} />
-        </div>
-      )}
-      {!isEditing && !isPresented && (
-        <div className="steps__card">
-          <StepCard event={event} step={step} onShowRules={showRules} onOpenMessage={openMessage} />
+          {editedCommand !== null ? (
+            <FaultCard edited={editedCommand} />
+          ) : editedComment !== null ? (
+            <CommentCard key={JSON.stringify(editedComment)} edited={editedComment} />
+          ) : (
+            <StepCard
+              event={event}
+              step={step}
+              onShowRules={showRules}
+              onOpenMessage={openMessage}
+            />
+          )}
         </div>
       )}
       {message && <MessageMenu {...message} onClose={() => setOpened(null)} />}

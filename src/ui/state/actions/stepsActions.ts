@@ -3,7 +3,7 @@ import type { App } from '../context/appContext';
 import { pageStore } from '../stores/globalUiStore';
 import { requestStepsFocus } from '../stores/stepsStore';
 
-function openSteps(app: App): void {
+export function openSteps(app: App): void {
   const { stores, guide } = app;
   // Quiz me and the side panels use the same place on the page.
   if (guide.getState().coversInspector) guide.getState().escape(app);

@@ -1,4 +1,5 @@
 /** The guide of a run that nothing else leads through. Every other guide wraps it. */
+import { getCurrentComment } from '../../../comments/placeComments';
 import type { Guide } from '../context/appContext';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import type { Scenario } from '../../../scenario/types';
@@ -12,7 +13,10 @@ const isExercise = (scenario: Scenario): boolean =>
 
 export const runGuide: Guide = {
   audience: 'user',
-  getCaption: () => undefined,
+  getCaption: ({ session, stores }) => {
+    const text = stores.player.getState().playing ? null : getCurrentComment(session);
+    return text === null ? undefined : { text, isWritten: true };
+  },
   isAsking: false,
   isSilent: false,
   hidesStuckWarning: false,

@@ -12,7 +12,7 @@ export function resetRunState(stores: RunStores): void {
   const { selection, acts, tool, time, view, branch } = stores;
   branch.setState((open) => open && { start: null, undetecting: [] });
   clearSelection(selection);
-  stores.steps.setState({ filter: NO_STEP_FILTER, editedCommand: null });
+  stores.steps.setState({ filter: NO_STEP_FILTER, editedCommand: null, editedComment: null });
   closeActionMenu(acts);
   tool.setState(tool.getInitialState());
   clearPlaybackLoop(time);

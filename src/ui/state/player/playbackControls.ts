@@ -4,6 +4,7 @@
  */
 import type { Micros } from '../../../engine/protocol';
 import { getKeyEvents } from '../../../narration/key-events/keyEventList';
+import { findCommentAfter, listShownComments } from '../../../comments/placeComments';
 import { findMilestoneAfter, findMilestoneBefore } from '../../../narration/steps/milestones';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { notifyNothingAhead } from './notifyNothingAhead';
@@ -36,6 +37,7 @@ export type PlaybackControls = Omit<
   | 'act'
   | 'intervene'
   | 'amend'
+  | 'annotate'
   | 'hold'
   | 'unhold'
   | 'nodeMoved'
@@ -236,11 +238,19 @@ function createSearchControls(
     },
     skipForward: () => {
       player.finishAnimation();
-      search((from) => findMilestoneAfter(session, from), 'notice.noMilestone', skipTo);
+      const findNext = (from: number): number | null => {
+        const milestone = findMilestoneAfter(session, from);
+        return findCommentAfter(session, from, milestone ?? session.trace.length) ?? milestone;
+      };
+      search(findNext, 'notice.noMilestone', skipTo);
     },
     skipBack: () => {
       player.finishAnimation();
-      pauseAndMove(() => skipTo(findMilestoneBefore(session, session.playhead.event)));
+      pauseAndMove(() => {
+        const { event } = session.playhead;
+        const comment = listShownComments(session).findLast(({ until }) => until < event);
+        skipTo(Math.max(findMilestoneBefore(session, event), comment?.until ?? 0));
+      });
     },
     seekToKeyEvent: (number) =>
       search(

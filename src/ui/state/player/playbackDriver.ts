@@ -198,7 +198,8 @@ function pauseAtHighlight({ session, stores, onSettled }: PlaybackDriverDependen
   };
   const { next: id } = noticeStore.getState();
   const way = { key: 'notice.continue', go: resume };
-  showNotice({ key: 'notice.pausedAtHighlight', values: {}, tone: 'info', way });
+  const key = session.scenario.point ? 'notice.pausedAtHighlight' : 'notice.pausedAtComment';
+  showNotice({ key, values: {}, tone: 'info', way });
   const { event } = session.playhead;
   const unsubscribe = stores.player.subscribe(({ playing }) => {
     if (!playing && session.playhead.event === event) return;

@@ -10,8 +10,8 @@ import type {
   NodeId,
 } from '../../../engine/protocol';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
-import type { UserActionResult, Session } from '../../../session/types';
-import { showNotice } from '../stores/noticeStore';
+import type { RunAnnotations, UserActionResult, Session } from '../../../session/types';
+import { notifyLoadFailed, showNotice } from '../stores/noticeStore';
 import type { PlaybackSpeed } from '../stores/playerStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 import type { QuickAction } from './quickNodeActions';
@@ -65,6 +65,8 @@ export interface RunControls {
   intervene(what: QuickAction, node: NodeId | null): UserActionResult | null;
   /** Replaces all commands, and the time limit if one is given. The playhead keeps its time. */
   amend(commands: readonly Command[], untilMs?: number): void;
+  /** Changes the run's name or comments. */
+  annotate(changes: RunAnnotations): void;
   /**
    * Puts all events, or only the given kinds, on hold so that the user can choose which happens
    * next.
@@ -169,7 +171,7 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
       time.play();
     return acted;
   };
-  const edit = (change: ScenarioEdit): void => void ports.edit(change);
+  const edit = (change: ScenarioEdit): void => void ports.edit(change).catch(notifyLoadFailed);
   const controls: RunControls = {
     ...time,
     act: runCommand,
@@ -184,6 +186,11 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
       if (session.scenario !== scenario) showOtherScenario();
       // A long re-simulation is spread over several frames, so the page stays responsive.
       time.seekUs(us);
+      notifyEdited();
+    },
+    annotate: (changes) => {
+      session.annotate(changes);
+      undoManager.recordRunChange();
       notifyEdited();
     },
     hold: (kinds) => {

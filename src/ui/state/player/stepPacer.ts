@@ -5,6 +5,7 @@
  * reading time. Up to a scenario's highlight, `narration/pacing/scenarioSchedule.ts` sets the steps
  * and the speed, until the user acts. Comparisons, exercises, loops and videos do not wait.
  */
+import { findCommentAfter } from '../../../comments/placeComments';
 import type { Micros } from '../../../engine/protocol';
 import type { KeyEvent } from '../../../narration/key-events/keyEvent';
 import { scenarioHighlightHooks } from '../../../narration/key-events/keyEventList';
@@ -84,19 +85,21 @@ export class StepPacer {
     if (this.audience !== null && this.progress === null) this.captions.update();
   }
 
-  /** Like `Session.advanceTo`, but stops at the next selected step or highlight. */
+  /** Like `Session.advanceTo`, but stops at the next selected step, highlight or comment. */
   readonly advanceTo: Session['advanceTo'] = (us, eventsMax) => {
     const { session, guide, advanceTo, isLooping, onHighlight } = this.ports;
-    const pauses =
-      session.scenario.point !== undefined && !isLooping() && !guide.getState().ownsRun;
+    const { point, comments } = session.scenario;
+    const hasStops = point !== undefined || (comments !== undefined && !this.ports.isShared);
+    const pauses = hasStops && !isLooping() && !guide.getState().ownsRun;
     if (!pauses && this.audience === null) return advanceTo(us, eventsMax);
     // A key event is complete only once its whole instant has been simulated.
     session.computeTo(us, eventsMax);
     const [from, to] = [session.playhead.event, session.trace.countAt(us)];
     if (this.progress === null) this.goal ??= this.findGoal(from, to);
     const goal = this.progress?.move.to ?? this.goal;
+    const comment = pauses ? findCommentAfter(session, from, to) : null;
     const highlight = pauses
-      ? (scenarioHighlightHooks.findReached?.(session, from, to) ?? null)
+      ? (scenarioHighlightHooks.findReached?.(session, from, comment ?? to) ?? comment)
       : null;
     if (this.goal !== null && this.waitBefore(this.goal, eventsMax)) return false;
     if (highlight !== null && highlight <= (goal?.event ?? Infinity)) {

@@ -22,6 +22,8 @@ export interface GuidedCaption {
   readonly text: string;
   /** A question to the class, on a line of its own. */
   readonly prompt?: string | undefined;
+  /** True for a user's own text, which may be of any length and is shown whole. */
+  readonly isWritten?: boolean;
 }
 
 /** What the run says. */

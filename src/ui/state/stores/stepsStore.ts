@@ -13,12 +13,20 @@ export interface StepFilter {
   readonly type: string | null;
 }
 
+/** A new comment has no index, and belongs to the step of `event`. */
+export interface EditedComment {
+  readonly index: number | null;
+  readonly event: number;
+}
+
 export interface StepsState {
   /** Whether each event is a step. Null until the user chooses: then only in a student's program. */
   readonly everyEvent: boolean | null;
   readonly filter: StepFilter;
   /** The index of the command whose fields replace the card. `new` schedules one. */
   readonly editedCommand: number | 'new' | null;
+  /** The comment whose field replaces the card. */
+  readonly editedComment: EditedComment | null;
   /** True from opening Steps until it has loaded and taken the focus. */
   readonly isFocusRequested: boolean;
 }
@@ -32,6 +40,7 @@ export const createStepsStore = (): StepsStore =>
     everyEvent: null,
     filter: NO_STEP_FILTER,
     editedCommand: null,
+    editedComment: null,
     isFocusRequested: false,
   }));
 

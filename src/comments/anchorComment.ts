@@ -1,0 +1,143 @@
+/** Attaches a comment to a step. Pass the result to `Session.annotate`. */
+import type { Command, EventCondition } from '../engine/protocol';
+import { countStartupEvents } from '../lib/countStartupEvents';
+import { MAX_SENTENCE_CODE_POINTS } from '../scenario/limits';
+import type { ScenarioComment } from '../scenario/types';
+import { findHighlightEvent } from '../session/goals/findHighlightEvent';
+import type { CommandRecord, RunAnnotations, RunView, Session } from '../session/types';
+import { describeRow, formatRow } from '../narration/steps/rowText';
+import type { RunStep } from '../narration/steps/stepList';
+import {
+  copyRun,
+  findCommandEvent,
+  findWholeStep,
+  iterateMatches,
+  listMatchingNodes,
+} from './placeComments';
+
+/** The most events that are simulated to find the step, or a highlight. */
+const MAX_EVENTS = 200_000;
+
+/**
+ * Returns the command's ID, or an unused one. `#index` keeps its random choices; if that is taken,
+ * only a command without any can get another. A removed command's ID stays taken while a comment has it.
+ */
+function findId(run: RunView, { command, index }: CommandRecord): string | null {
+  if (command.id !== undefined) return command.id;
+  const taken = new Set([
+    ...run.commands.map((one) => one.command.id),
+    ...(run.scenario.comments ?? []).map(({ after }) => after),
+  ]);
+  if (!taken.has(`#${index}`)) return `#${index}`;
+  const isRandom = /"(any|follower)"/.test(JSON.stringify(command));
+  const isTarget = JSON.stringify(run.commands).includes(`"target:${index}`);
+  if (isRandom || isTarget || typeof command.atMs !== 'number') return null;
+  let number = 1;
+  while (taken.has(`c${number}`)) number++;
+  return `c${number}`;
+}
+
+/** A step is known by the last rule that its first such event applies, and by the nodes that apply it. */
+function describeCondition(run: RunView, step: RunStep): EventCondition {
+  const { trace, world } = run;
+  for (const event of step.events) {
+    const rule = run.step(event).effects.findLast((effect) => effect.do === 'rule')?.id;
+    const nodes = rule === undefined ? [] : listMatchingNodes(run, step, { when: 'applies', rule });
+    if (rule !== undefined && nodes.length > 0)
+      return { when: 'applies', rule, node: nodes.length === 1 ? nodes[0]! : nodes };
+  }
+  if (trace.kind(step.first) === 'drop') {
+    const { type, to } = trace.sent(trace.messageOf(step.first));
+    return { when: 'lost', type, node: to };
+  }
+  const node = world.ids[trace.actorOf(step.first)];
+  return { when: 'acts', ...(node !== undefined && { node }) };
+}
+
+/** Returns the condition with the `nth` that selects the step, or null if it is not within reach. */
+function countTo(run: Session, step: RunStep, from: number): EventCondition | null {
+  const condition = describeCondition(run, step);
+  let nth = 0;
+  for (const event of iterateMatches(run, condition, from, step.us)) {
+    nth++;
+    if (step.events.includes(event)) return { ...condition, ...(nth > 1 && { nth }) };
+  }
+  return null;
+}
+
+interface Anchor {
+  readonly anchor: Omit<ScenarioComment, 'say'>;
+  /** The command to which the anchor refers has an ID here. */
+  readonly commands: readonly Command[];
+}
+
+/** Returns null if no condition finds the event's step again. */
+function createAnchor(original: RunView, event: number): Anchor | null {
+  const run = copyRun(original);
+  const commands = original.commands.map(({ command }) => command);
+  if (event >= MAX_EVENTS) return null;
+  run.seekEvent(event + 1);
+  run.computeTo(0, MAX_EVENTS);
+  if (event < countStartupEvents(run)) return { anchor: {}, commands };
+  const step = findWholeStep(run, event);
+  const earlier = run.commands
+    .filter((one) => one.outcome !== null && findId(run, one) !== null)
+    .map((record) => ({ record, event: findCommandEvent(run, record)! }))
+    .filter((one) => one.event < step.until)
+    .sort((a, b) => a.event - b.event);
+  const own = earlier.find((one) => step.events.includes(one.event));
+  const base = own ?? earlier.findLast((one) => one.event < step.first);
+  const condition = own ? {} : countTo(run, step, base?.event ?? 0);
+  if (condition === null) return null;
+  const was = [...formatRow(describeRow(run, step)).replaceAll(/\p{C}/gu, ' ')]
+    .slice(0, MAX_SENTENCE_CODE_POINTS)
+    .join('');
+  const rest = { ...condition, atMs: step.us / 1000, was };
+  if (base === undefined) return { anchor: rest, commands };
+  const { index, command } = base.record;
+  const id = findId(run, base.record)!;
+  const named = commands.with(index, command.id === id ? command : { ...command, id });
+  return { anchor: { after: id, ...rest }, commands: named };
+}
+
+/**
+ * Puts a comment on the step that has `event`, in place of comment number `index` if that is given.
+ * Returns null if the step is too long after the last command, or is one that no condition describes.
+ */
+export function anchorComment(
+  run: RunView,
+  event: number,
+  say: string,
+  index?: number,
+): Required<Pick<RunAnnotations, 'comments' | 'commands'>> | null {
+  const found = createAnchor(run, event);
+  if (found === null) return null;
+  const { comments = [] } = run.scenario;
+  const comment = { ...found.anchor, say };
+  return {
+    comments: comments.toSpliced(index ?? comments.length, 1, comment),
+    commands: found.commands,
+  };
+}
+
+/** Turns the captions of the scenario's highlight into comments. The highlight itself is removed. */
+export function convertHighlightToComments(original: RunView): RunAnnotations {
+  const { point } = original.scenario;
+  if (point === undefined) return {};
+  const [search, run] = [copyRun(original), copyRun(original)];
+  for (const [step, { say }] of [point, ...(point.steps ?? [])].entries()) {
+    if (say === undefined) continue;
+    for (let isOver = false; !isOver && findHighlightEvent(search, step) < 0;)
+      isOver = search.computeTo(Number.MAX_SAFE_INTEGER, 200) || search.trace.length > MAX_EVENTS;
+    const event = findHighlightEvent(search, step);
+    // The caption was written for the script, and may not be true after a fault of the user's.
+    const isChanged = search.commands.some(
+      ({ origin, outcome }) =>
+        origin === 'hand' && outcome?.effect === 'done' && outcome.event <= event,
+    );
+    const changes = event < 0 || isChanged ? null : anchorComment(run, event, say);
+    if (changes !== null) run.annotate(changes);
+  }
+  const commands = run.commands.map(({ command }) => command);
+  return { comments: run.scenario.comments ?? [], commands, dropsHighlight: true };
+}

@@ -1,0 +1,188 @@
+/**
+ * Finds the step of each comment. The place depends only on the scenario, so no edit has to update a
+ * comment, and reversing an edit brings it back. The search uses a copy of the run, because the page's
+ * own must not be computed far ahead.
+ */
+import { COMMANDS } from '../engine/commands/commandTable';
+import type { EventCondition, Micros, NodeId } from '../engine/protocol';
+import { countStartupEvents } from '../lib/countStartupEvents';
+import { msToUs } from '../scenario/buildRunSpec';
+import type { ScenarioComment } from '../scenario/types';
+import { createSession } from '../session/createSession';
+import { findFirstMatchingEvent } from '../session/goals/findMatchingEvents';
+import type { CommandRecord, RunView, Session } from '../session/types';
+import { getRoundNumber, getStartEvent, hasRounds } from '../narration/rounds/rounds';
+import { findStepAt, getStepCompleteUs } from '../narration/steps/stepList';
+import type { RunStep } from '../narration/steps/stepList';
+
+export interface PlacedComment {
+  readonly comment: ScenarioComment;
+  /** The position in the scenario's `comments`. */
+  readonly index: number;
+  /** A `changed` comment is at a similar step. A `missing` one waits at the command before its step. */
+  readonly state: 'found' | 'changed' | 'missing';
+  /** The step's first event. */
+  readonly first: number;
+  /** The event count just after the step. */
+  readonly until: number;
+  readonly us: Micros;
+}
+
+/** Bounds the time that a comment costs: in all, and from its command on. */
+const MAX_EVENTS = { run: 200_000, search: 30_000, batch: 200 };
+
+export const copyRun = (run: RunView): Session =>
+  createSession(
+    { ...run.scenario, commands: run.commands.map(({ command }) => command) },
+    run.algorithm,
+  );
+
+/** Returns the whole step that tells the event. A routine event is a step by itself. */
+export function findWholeStep(run: Session, event: number): RunStep {
+  run.computeTo(run.trace.timeUs(event), MAX_EVENTS.search);
+  const begun = findStepAt(run, event + 1);
+  if (!begun?.events.includes(event)) return findStepAt(run, event + 1, { everyEvent: true })!;
+  run.computeTo(getStepCompleteUs(run, begun), MAX_EVENTS.search);
+  return findStepAt(run, event + 1)!;
+}
+
+/** Returns the event whose step tells the command, or null if the run does not reach it. */
+export function findCommandEvent(run: Session, { index, us }: CommandRecord): number | null {
+  run.computeTo(us, MAX_EVENTS.run - run.trace.length);
+  const { command, outcome } = run.commands[index]!;
+  if (outcome === null) return null;
+  const isTold = COMMANDS[command.do].isToldByItsEvent && outcome.effect === 'done';
+  return Math.min(outcome.event + (isTold ? 1 : 0), run.trace.length - 1);
+}
+
+/** Yields the events from `from` on, and up to `lastUs`, that meet the condition. Its `nth` is ignored. */
+export function* iterateMatches(
+  run: Session,
+  { nth: _nth, ...condition }: EventCondition,
+  from: number,
+  lastUs: Micros,
+): Generator<number, void> {
+  for (let next = from, isOver = false; next < from + MAX_EVENTS.search;) {
+    const end = Math.min(run.trace.countAt(lastUs), from + MAX_EVENTS.search);
+    const match = findFirstMatchingEvent(run, [condition], next, end);
+    if (match !== null) yield match.event;
+    else if (isOver) return;
+    else isOver = run.computeTo(lastUs, MAX_EVENTS.batch);
+    next = match === null ? Math.max(next, end) : match.event + 1;
+  }
+}
+
+/** Lists the nodes that meet the condition within the step. */
+export function listMatchingNodes(
+  run: RunView,
+  { events }: RunStep,
+  { node: _node, nth: _nth, ...condition }: EventCondition,
+): readonly NodeId[] {
+  const actors = events
+    .filter((event) => findFirstMatchingEvent(run, [condition], event, event + 1) !== null)
+    .map((event) => run.trace.actorOf(event));
+  return run.world.ids.filter((_, actor) => actors.includes(actor));
+}
+
+/** Returns the nth match, or else the last one. */
+function takeNth(matches: Iterable<number>, nth: number): { event: number; isNth: boolean } | null {
+  let [count, last] = [0, -1];
+  for (last of matches) if (++count === nth) break;
+  return count === 0 ? null : { event: last, isNth: count === nth };
+}
+
+type Place = Pick<PlacedComment, 'state' | 'first' | 'until' | 'us'>;
+
+function placeAt(run: Session, event: number | null, state: Place['state']): Place {
+  if (event !== null) {
+    const { first, until, us } = findWholeStep(run, event);
+    return { state, first, until, us };
+  }
+  run.computeTo(0, MAX_EVENTS.search);
+  const until = hasRounds(run) ? getStartEvent(run) : countStartupEvents(run);
+  return { state, first: 0, until, us: 0 };
+}
+
+function placeComment(run: Session, comment: ScenarioComment): Place {
+  const { say: _say, after, atMs, was, when, ...filter } = comment;
+  const commands = run.commands.toSorted((a, b) => a.us - b.us);
+  const formerUs = atMs === undefined ? Infinity : msToUs(atMs);
+  const own = commands.find(({ command }) => after !== undefined && command.id === after);
+  const ownEvent = own ? findCommandEvent(run, own) : null;
+  const isLost = after !== undefined && ownEvent === null;
+  const base = isLost
+    ? commands.findLast((one) => one.us < formerUs && findCommandEvent(run, one) !== null)
+    : own;
+  const baseEvent = base ? findCommandEvent(run, base) : null;
+  if (when === undefined) return placeAt(run, baseEvent, isLost ? 'missing' : 'found');
+  // A command that was inserted before the step does not end the search.
+  const next = commands.find(({ us }) => us > Math.max(formerUs, base?.us ?? 0));
+  const search = (condition: EventCondition, nth = 1): ReturnType<typeof takeNth> =>
+    takeNth(iterateMatches(run, condition, baseEvent ?? 0, (next?.us ?? 2 ** 53) - 1), nth);
+  const condition = { ...filter, when };
+  const { node, ...anyNode } = condition;
+  const same = search(condition, condition.nth);
+  if (same?.isNth) {
+    // The page writes `was`, and then names all nodes of the step.
+    const step = findWholeStep(run, same.event);
+    const nodes = listMatchingNodes(run, step, condition);
+    const hasOtherNodes =
+      was !== undefined && when === 'applies' && nodes.join() !== [node].flat().join();
+    const isOther = hasOtherNodes || (isLost && step.us !== formerUs);
+    return placeAt(run, same.event, isOther ? 'changed' : 'found');
+  }
+  const similar = same ?? (node === undefined || when === 'acts' ? null : search(anyNode));
+  return similar ? placeAt(run, similar.event, 'changed') : placeAt(run, baseEvent, 'missing');
+}
+
+interface Placing {
+  readonly inputs: readonly object[];
+  readonly placed: readonly PlacedComment[];
+}
+
+const placings = new WeakMap<RunView, Placing>();
+const NONE: readonly PlacedComment[] = [];
+
+/** Lists the comments in the order of their steps. The result is the same object until the run is edited. */
+export function getPlacedComments(run: RunView): readonly PlacedComment[] {
+  const { scenario, commands } = run;
+  if (scenario.comments === undefined) return NONE;
+  const inputs = [scenario, ...commands.map(({ command }) => command)];
+  const known = placings.get(run);
+  if (known?.inputs.length === inputs.length && known.inputs.every((one, at) => one === inputs[at]))
+    return known.placed;
+  const copy = copyRun(run);
+  const placed = scenario.comments
+    .map((comment, index) => ({ comment, index, ...placeComment(copy, comment) }))
+    .sort((a, b) => a.until - b.until || a.index - b.index);
+  placings.set(run, { inputs, placed });
+  return placed;
+}
+
+/** A comment whose step no longer happens is shown only where it can be moved. */
+export const listShownComments = (run: RunView): readonly PlacedComment[] =>
+  getPlacedComments(run).filter(({ state }) => state !== 'missing');
+
+/** Returns the comment of the step that has just ended at the playhead, or null. */
+export function getCurrentComment(run: RunView): string | null {
+  const { event: events } = run.playhead;
+  const shown = listShownComments(run);
+  const reached = shown.findLast(({ until }) => until <= events);
+  // Lost messages can follow a round's step, and the start's comment is there before the nodes are.
+  const isCurrent =
+    reached?.until === events ||
+    (reached && hasRounds(run) && getRoundNumber(reached.us) === getRoundNumber(run.playhead.us));
+  const opening = !reached && shown.find(({ comment }) => !comment.after && !comment.when);
+  const at = isCurrent ? reached : opening;
+  return at ? joinComments(run, at.until) : null;
+}
+
+/** An edit can bring several comments to one step. */
+export const joinComments = (run: RunView, events: number): string | null =>
+  listShownComments(run)
+    .flatMap(({ until, comment }) => (until === events ? comment.say : []))
+    .join(' ') || null;
+
+/** Returns the event count after the first commented step that ends in (from, to], or null. */
+export const findCommentAfter = (run: RunView, from: number, to: number): number | null =>
+  listShownComments(run).find(({ until }) => until > from && until <= to)?.until ?? null;

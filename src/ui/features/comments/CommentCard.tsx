@@ -1,0 +1,112 @@
+/** Takes the place of the card in Steps while the user writes or moves a comment. Leaving the field saves it. */
+import { Trash2 } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useRef, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { getPlacedComments } from '../../../comments/placeComments';
+import { MAX_SENTENCE_CODE_POINTS } from '../../../scenario/limits';
+import { Button } from '../../components/Button';
+import { TextField } from '../../components/forms/TextField';
+import { useApp } from '../../state/context/appContext';
+import type { EditedComment } from '../../state/stores/stepsStore';
+import { requestStepsFocus } from '../../state/stores/stepsStore';
+import { CommentFlag } from './CommentText';
+import { attachComment, rewriteComment, tidyComment } from './editComments';
+
+/** The count of characters appears only near the limit. */
+const FEW_CHARACTERS = 80;
+
+export function CommentCard({ edited }: { readonly edited: EditedComment }): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { session, stores } = app;
+  const placed = getPlacedComments(session).find(({ index }) => index === edited.index);
+  const [text, setText] = useState(placed?.comment.say ?? '');
+  const [isMoving, setMoving] = useState(false);
+  const isClosed = useRef(false);
+  const say = tidyComment(text);
+  const close = (change?: () => void, keepsFocus = true): void => {
+    if (isClosed.current) return;
+    isClosed.current = true;
+    stores.steps.setState({ editedComment: null });
+    change?.();
+    if (keepsFocus) requestStepsFocus(stores.steps);
+  };
+  const save = (): void => {
+    if (placed) rewriteComment(app, placed.index, say);
+    else if (say !== '') attachComment(app, edited.event, say);
+  };
+  const moveTo = (event: number): void => {
+    if (attachComment(app, event, say, placed!.index)) close();
+  };
+  const startMoving = (): void => {
+    save();
+    setMoving(true);
+  };
+  if (isMoving)
+    return (
+      <section className="comment-card" aria-label={t('comment.label')}>
+        <p role="status">{t('comment.moving', { say })}</p>
+        <div className="row">
+          <Button variant="outlined" autoFocus onPress={() => moveTo(session.playhead.event - 1)}>
+            {t('comment.moveHere')}
+          </Button>
+          <Button onPress={() => close()}>{t('comment.cancel')}</Button>
+        </div>
+      </section>
+    );
+  const left = MAX_SENTENCE_CODE_POINTS - text.length;
+  return (
+    <section
+      className="comment-card"
+      aria-label={t('comment.label')}
+      tabIndex={-1}
+      onBlur={({ currentTarget, relatedTarget }) => {
+        // The field keeps the focus while another window is in front.
+        const focused = relatedTarget ?? document.activeElement;
+        if (!currentTarget.contains(focused)) close(save, false);
+      }}
+      onKeyDown={(event) => {
+        const isEnter = event.key === 'Enter' && event.target instanceof HTMLTextAreaElement;
+        if (event.nativeEvent.isComposing || !(isEnter || event.key === 'Escape')) return;
+        event.preventDefault();
+        close(save);
+      }}
+    >
+      {placed && <CommentFlag placed={placed} />}
+      <TextField
+        multiline
+        autoFocus
+        hideLabel
+        dir="auto"
+        label={t('comment.label')}
+        hint={left < FEW_CHARACTERS ? t('comment.left', { count: left }) : t('comment.hint')}
+        maxLength={MAX_SENTENCE_CODE_POINTS}
+        value={text}
+        onChange={setText}
+      />
+      <div className="row">
+        <Button variant="outlined" onPress={() => close(save)}>
+          {t('comment.done')}
+        </Button>
+        {placed && say !== '' && (
+          <>
+            {placed.state !== 'found' && (
+              <Button variant="outlined" onPress={() => moveTo(placed.until - 1)}>
+                {t('comment.keep')}
+              </Button>
+            )}
+            <Button variant="outlined" onPress={startMoving}>
+              {t('comment.move')}
+            </Button>
+          </>
+        )}
+        {placed && (
+          <Button icon={Trash2} onPress={() => close(() => rewriteComment(app, placed.index, ''))}>
+            {t('comment.delete')}
+          </Button>
+        )}
+      </div>
+    </section>
+  );
+}
