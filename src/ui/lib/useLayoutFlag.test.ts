@@ -44,9 +44,10 @@ it('uses :has() only on elements in which nothing animates', () => {
   expect(findAll('.css', /(?<=^ *)(\S.*)?(?=:has\()/gm)).toEqual(STILL_ELEMENTS);
 });
 
-it('sets exactly the layout flags that the style sheets read', () => {
+it('sets at most ten layout flags, and exactly those that the style sheets read', () => {
   const flags = findAll('.tsx', /(?<=useLayoutFlag\(\s*')[\w-]+/g);
   expect(flags).toContain('quiz-step');
+  expect(flags.length).toBeLessThanOrEqual(10);
   expect(findAll('.css', /(?<=\[data-shows-)[\w-]+/g)).toEqual(flags);
 });
 
