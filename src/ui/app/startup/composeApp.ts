@@ -19,6 +19,7 @@ import { createRunControls } from '../../state/player/runControls';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { createGestureState } from '../../state/context/gestureState';
 import { createRunStores } from '../../state/stores/createRunStores';
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import { createModeStore } from '../../state/modes/modeStore';
 import { createSession } from '../../../session/createSession';
 import { getShownApp } from '../../state/context/currentMode';
@@ -67,10 +68,12 @@ function createPageApp(
     // An action may finish after the user has gone to another page.
     address: { ...router.autosave, edited: () => void (isShown() && router.autosave.edited()) },
     edit: async (change) => {
-      const [{ editScenarioAndTopology }, { notifyOfScenarioEdit }] = await Promise.all([
+      const modules = await Promise.all([
         import('../../state/player/editScenario'),
         import('../../state/player/scenarioEditNotices'),
-      ]);
+      ]).catch(notifyLoadFailed);
+      if (modules === undefined) return;
+      const [{ editScenarioAndTopology }, { notifyOfScenarioEdit }] = modules;
       const before = guide.getState().restoreLimit(session.toScenario());
       const after = await editScenarioAndTopology(before, change);
       const from = change.algorithm === undefined ? 'firstLeader' : 'start';

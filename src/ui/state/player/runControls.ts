@@ -11,7 +11,7 @@ import type {
 } from '../../../engine/protocol';
 import { NARRATION_NAMESPACE } from '../../../narration/phraseFormat';
 import type { RunAnnotations, UserActionResult, Session } from '../../../session/types';
-import { notifyLoadFailed, showNotice } from '../stores/noticeStore';
+import { showNotice } from '../stores/noticeStore';
 import type { PlaybackSpeed } from '../stores/playerStore';
 import type { FrameLoop } from '../../lib/frameLoop';
 import type { QuickAction } from './quickNodeActions';
@@ -171,7 +171,7 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
       time.play();
     return acted;
   };
-  const edit = (change: ScenarioEdit): void => void ports.edit(change).catch(notifyLoadFailed);
+  const edit = (change: ScenarioEdit): void => void ports.edit(change);
   const controls: RunControls = {
     ...time,
     act: runCommand,
