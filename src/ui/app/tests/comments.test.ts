@@ -1,0 +1,102 @@
+/** Tests comments with the rest of the app: captions, playback, Present, exercises and the CLI. */
+import { afterEach, expect, it } from 'vitest';
+import { runCli } from '../../../cli/testing/runCli';
+import { presentationModeTexts } from '../../../i18n/en/teach/presentationMode';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { narrationTexts } from '../../../narration/narrationTexts';
+import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
+import { readCaption } from '../../features/caption/readCaption';
+import { attachComment, canComment } from '../../features/comments/editComments';
+import { setPresenting } from '../../features/present/presentationGuide';
+import { startPresenting } from '../../features/present/startPresenting';
+import type { App } from '../../state/context/appContext';
+import { getActiveApp } from '../../state/context/currentMode';
+import { noticeStore } from '../../state/stores/noticeStore';
+import { playOnFakeClock } from '../../state/testing/playOnFakeClock';
+import { initPageTranslations } from '../startup/i18nSetup';
+import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
+
+installFakeSite({});
+initPageTranslations(narrationTexts);
+registerUiTranslations(presentationModeTexts);
+afterEach(() => setPresenting(false));
+
+const DEMO = {
+  v: 2,
+  algorithm: 'bully',
+  nodes: 4,
+  initial: { leader: 'n4' },
+  commands: [
+    { id: 'crash', atMs: 500, do: 'crash', node: 'n4', origin: 'hand' },
+    { atMs: 2000, do: 'restart', node: 'n4', origin: 'hand' },
+  ],
+  comments: [
+    { say: 'Start' },
+    { after: 'crash', say: 'Crash' },
+    { after: 'crash', when: 'applies', rule: 'WN1', say: 'Winner' },
+    { after: 'removed', say: 'Lost' },
+  ],
+} as const;
+
+const open = async (scenario: object): Promise<App> =>
+  (await openTab(await createRunLink(scenario as never))).app;
+
+async function readAfter(app: App, move: (app: App) => void, times: number): Promise<string[]> {
+  const captions: string[] = [];
+  while (captions.length < times) {
+    move(app);
+    app.controls.finishAnimation();
+    await settle();
+    captions.push(readCaption(app).text);
+  }
+  return captions;
+}
+
+it('Present rewinds, warns, and stops only at faults and comments', async () => {
+  const app = await open(DEMO);
+  app.session.seekUs(3_000_000);
+  setPresenting(true);
+  startPresenting(app);
+  const { next, back } = app.guide.getState();
+  expect(readCaption(app).text).toBe('Start');
+  expect(noticeStore.getState().notices.at(-1)!.values['doubt']).toContain('“Lost” is left out');
+  const restart = expect.stringContaining('n4 restarts');
+  expect(await readAfter(app, next, 3)).toEqual(['Crash', 'Winner', restart]);
+  expect(await readAfter(app, back, 3)).toEqual(['Winner', 'Crash', 'Start']);
+  app.controls.act({ do: 'crash', node: 'n1' });
+  await settle();
+  expect(getActiveApp(app).session.scenario.comments).toBeUndefined();
+  expect([canComment(getActiveApp(app)), app.session.commands.length]).toEqual([false, 2]);
+});
+
+it('playback pauses at a comment that is on no milestone, and Page Down and Page Up find it', async () => {
+  const comments = [{ after: 'crash', when: 'delivered', type: 'OK', say: 'An answer' }];
+  const app = await open({ ...DEMO, comments });
+  const { skipForward, skipBack } = app.controls;
+  expect(await readAfter(app, skipForward, 4)).toContain('An answer');
+  expect(await readAfter(app, skipBack, 3)).toContain('An answer');
+
+  const { session, player, play } = playOnFakeClock(
+    await openScenarioDocument({ ...DEMO, comments }),
+  );
+  play(60);
+  expect(player.getState().playing).toBe(false);
+  app.session.seekEvent(session.playhead.event);
+  expect(readCaption(app).text).toBe('An answer');
+});
+
+it('a comment on an exercise’s round is that round’s caption', async () => {
+  const { app } = await openTab('#scenario=bully/cs425');
+  const [, second, third] = await readAfter(app, app.controls.storyForward, 3);
+  await readAfter(app, app.controls.storyBack, 1);
+  expect(readCaption(app).text).toBe(second);
+  attachComment(app, app.session.playhead.event - 1, 'This round');
+  expect(readCaption(app).text).toBe('This round');
+  expect(await readAfter(app, app.controls.storyForward, 1)).toEqual([third]);
+  expect(await readAfter(app, app.controls.storyBack, 1)).toEqual(['This round']);
+});
+
+it('the CLI warns about a comment whose step no longer happens', async () => {
+  const { code, stderr } = await runCli(['run', 'demo.json'], { 'demo.json': DEMO });
+  expect([code, stderr]).toEqual([0, expect.stringContaining('Warning: The comment “Lost”')]);
+});
