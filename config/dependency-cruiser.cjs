@@ -42,6 +42,7 @@ const APP_PACKAGES = [
   '@lezer/highlight',
   'mediabunny',
   'gifenc',
+  'pptxgenjs',
   'uqr',
   '@fontsource-variable',
 ];
@@ -167,6 +168,7 @@ const ALLOWED_IMPORTS = {
       'domhandler',
       'domutils',
       'dom-serializer',
+      'pptxgenjs',
       'fflate',
     ],
   },

@@ -18,10 +18,9 @@ export function createLicensesPlugin() {
       order: 'post',
       handler(_, bundle) {
         const file = findLicensesFile(Object.values(bundle));
-        file.source = String(file.source).replace(
-          /^## seedrandom .*\n/m,
-          (heading) => `${heading}\n${readAleaLicense()}`,
-        );
+        file.source = String(file.source)
+          .replace(/^## seedrandom .*\n/m, (heading) => `${heading}\n${readAleaLicense()}`)
+          .replace(/^## jszip .*\n/m, (heading) => `${readLicensesInsideJsZip()}${heading}`);
         if ([...this.getModuleIds()].some((id) => id.endsWith('pythonFile.ts')))
           file.source += readPythonLicenses();
       },
@@ -38,6 +37,23 @@ function readAleaLicense() {
   const header = /^\/\/ Copyright.*\n(\/\/.*\n)+/m.exec(source)?.[0];
   if (header === undefined) throw new Error('seedrandom/lib/alea.js has no license header.');
   return header.replaceAll(/^\/\/ ?/gm, '');
+}
+
+/** JSZip's browser build contains these packages, which Vite therefore does not see. */
+function readLicensesInsideJsZip() {
+  const require = createRequire(import.meta.url);
+  /** @param {string} path */
+  const read = (path) => readFileSync(require.resolve(path), 'utf8');
+  const zlib = /^\/\/ \(C\).*\n(\/\/.*\n)+/m.exec(read('pako/lib/zlib/deflate.js'))?.[0];
+  if (zlib === undefined) throw new Error('pako/lib/zlib/deflate.js has no license header.');
+  return Object.entries({
+    immediate: read('immediate/LICENSE.txt'),
+    lie: read('lie/license.md'),
+    pako: `${read('pako/LICENSE')}\n${zlib.replaceAll(/^\/\/ ?/gm, '')}`,
+    setimmediate: read('setimmediate/LICENSE.txt'),
+  })
+    .map(([name, text]) => `## ${name} (part of jszip)\n\n${text.trim()}\n\n`)
+    .join('');
 }
 
 /** Vite does not see this package, which has no license file either. Review the notices when you upgrade it. */

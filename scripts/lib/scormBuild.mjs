@@ -7,8 +7,8 @@ import { deflateRawSync } from 'node:zlib';
 const NEVER = [
   /\/(lesson[^/]*|practice[^/]*|course\/[^/]+)\.json$/,
   /\/pages\/(teach|learn\/overview|simulate\/(library|new-exercise))\//,
-  /\/features\/(help|lesson-editor|thumbnails|share|settings|present|quiz)\//,
-  /\/(ExportDialog|exportCharts|videoEncoder|gifEncoder|BreakItDialog|ReceiptDialog)\./,
+  /\/features\/(help|lesson-editor|thumbnails|share|settings|present|quiz|slides)\//,
+  /\/(ExportDialog|powerPointFile|exportCharts|videoEncoder|gifEncoder|BreakItDialog|ReceiptDialog)\./,
   /\/(openExampleScenario|printingAndOfflineSetup|startInMoodle)\./,
 ];
 

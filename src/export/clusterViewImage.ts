@@ -29,7 +29,7 @@ const GAP = 8;
 /** The user's view settings that carry over to an exported image. */
 export type StageExportOptions = Pick<
   StageViewOptions,
-  'messages' | 'plainLabels' | 'positions' | 'zoom' | 'named' | 'isBare'
+  'messages' | 'plainLabels' | 'positions' | 'zoom' | 'named' | 'isBare' | 'chooseLayout'
 >;
 
 const NO_INTERACTION = {
@@ -178,6 +178,18 @@ export function paintStageToSvg(run: RunView, view: StageViewOptions): PaintedSt
   return { scene, shape };
 }
 
+/** Returns a painted cluster view as a part of an image. */
+export function drawStage({ scene, shape: stage }: PaintedStageSvg): SvgNode {
+  const shape = new SvgNode('g', { class: 'stage-svg' });
+  delete stage.attribs['viewBox'];
+  // A zoomed picture extends beyond the view, and an inner `svg` clips it.
+  const parent = scene.magnification
+    ? appendSvgNode(shape, 'svg', { width: scene.width, height: scene.height })
+    : shape;
+  parent.appendChild(stage);
+  return shape;
+}
+
 /**
  * Adds the legend and the caption below a painted cluster view. `height` is the total height, or
  * null to fit the content.
@@ -186,18 +198,13 @@ export function drawStageWithLegendAndCaption(
   run: RunView,
   formatter: ExportTextFormatter,
   caption: ImageCaption,
-  { scene, shape: stage }: PaintedStageSvg,
+  painted: PaintedStageSvg,
   height: number | null,
-  legend: readonly LegendEntry[] = getMainLegendEntries(buildStageLegend(scene)),
+  legend: readonly LegendEntry[] = getMainLegendEntries(buildStageLegend(painted.scene)),
 ): SvgDrawing {
+  const { scene } = painted;
   const { width } = scene;
-  const shape = new SvgNode('g', { class: 'stage-svg' });
-  delete stage.attribs['viewBox'];
-  // A zoomed picture extends beyond the view, and an inner `svg` clips it.
-  const parent = scene.magnification
-    ? appendSvgNode(shape, 'svg', { width, height: scene.height })
-    : shape;
-  parent.appendChild(stage);
+  const shape = drawStage(painted);
   const entries = layoutLegend(scene, legend, run, formatter, width - 2 * MARGIN);
   const lines = height === null ? (entries.at(-1)?.line ?? -1) + 1 : LEGEND_LINES;
   addLegend(shape, entries, scene.height);

@@ -29,13 +29,14 @@ export interface ComparisonSlide {
     readonly run: RunView;
     readonly stage: StageExportOptions;
   }[];
-  readonly title: string;
+  /** Null leaves out the title and the settings, for a slide that has a title of its own. */
+  readonly title: string | null;
   readonly summary: ComparisonSummary;
 }
 
 const MARGIN = 24;
 const GAP = 12;
-const CARDS_Y = 80;
+const HEADER_PX = 80;
 const HEADING_PX = 44;
 const NAME_PX = 32;
 const COLUMN_PX = 116;
@@ -84,13 +85,14 @@ const getFill = (isAlarming: boolean): string => (isAlarming ? 'var(--alarm-text
 function renderGroup(
   { tone, heading, rule, start, size }: HeadingGroup,
   sidePx: number,
+  y: number,
   height: number,
 ): ReactNode {
   const [x, width] = [MARGIN + start * sidePx, size * sidePx - GAP];
   const [soft, strong] = TONES[tone];
   const hasRule = estimateTextWidth(heading, 26, true) + estimateTextWidth(rule, 18) + 48 <= width;
   return (
-    <g key={start} transform={`translate(${x} ${CARDS_Y})`}>
+    <g key={start} transform={`translate(${x} ${y})`}>
       <rect {...{ width, height }} rx={12} fill="var(--ground)" stroke="var(--line)" />
       <path
         d={`M0 ${HEADING_PX}V12a12 12 0 0 1 12 -12H${width - 12}a12 12 0 0 1 12 12V${HEADING_PX}Z`}
@@ -212,12 +214,13 @@ export function drawClusterComparisonImage(
   { width, height }: { readonly width: number; readonly height: number },
 ): SvgDrawing {
   const { runs, title, summary } = slide;
+  const cardsY = title === null ? 1 : HEADER_PX;
   const innerPx = width - 2 * MARGIN;
   const sidePx = (innerPx + GAP) / runs.length;
   const table = layOutTable(slide, innerPx);
   const keyLines = table.key === '' ? [] : wrapBalancedLines(table.key, 16, innerPx);
   const tableY = height - getChartHeightPx(runs.length) - 20 * (1 + keyLines.length);
-  const cardPx = tableY - CARDS_Y - GAP - 4;
+  const cardPx = tableY - cardsY - GAP - 4;
   const lines = summary.clusters.map(({ line }) =>
     line === '' ? [] : wrapBalancedLines(line, 16, sidePx - 2 * GAP),
   );
@@ -227,17 +230,21 @@ export function drawClusterComparisonImage(
   renderReactToSvgTree(
     shape,
     <g>
-      <Text x={MARGIN} y={40} px={28} maxWidth={innerPx} isBold>
-        {title}
-      </Text>
-      <Text x={MARGIN} y={66} px={16} maxWidth={innerPx} fill="var(--muted)">
-        {settings}
-      </Text>
-      {summary.groups.map((group) => renderGroup(group, sidePx, cardPx))}
+      {title !== null && (
+        <>
+          <Text x={MARGIN} y={40} px={28} maxWidth={innerPx} isBold>
+            {title}
+          </Text>
+          <Text x={MARGIN} y={66} px={16} maxWidth={innerPx} fill="var(--muted)">
+            {settings}
+          </Text>
+        </>
+      )}
+      {summary.groups.map((group) => renderGroup(group, sidePx, cardsY, cardPx))}
       {runs.map(({ name }, index) => (
         <g
           key={index}
-          transform={`translate(${MARGIN + (index + 0.5) * sidePx - GAP / 2} ${CARDS_Y})`}
+          transform={`translate(${MARGIN + (index + 0.5) * sidePx - GAP / 2} ${cardsY})`}
         >
           <Text
             x={0}
@@ -279,8 +286,8 @@ export function drawClusterComparisonImage(
       createStaticSceneOptions(createExportTextFormatter(run), size, options),
     ).shape;
     delete drawn.attribs['viewBox'];
-    const transform = `translate(${MARGIN + index * sidePx + GAP / 2} ${CARDS_Y + HEADING_PX + NAME_PX})`;
+    const transform = `translate(${MARGIN + index * sidePx + GAP / 2} ${cardsY + HEADING_PX + NAME_PX})`;
     appendSvgNode(shape, 'g', { class: 'stage-svg', transform }).appendChild(drawn);
   }
-  return { shape, width, height, title, text: settings };
+  return { shape, width, height, title: title ?? '', text: settings };
 }

@@ -13,7 +13,8 @@ const INVALID_XML_CHARACTERS =
   // oxlint-disable-next-line no-control-regex -- these are the characters that are meant
   /[\u0000-\u0008\u000B\u000C\u000E-\u001F\uFFFE\uFFFF]|[\uD800-\uDBFF](?![\uDC00-\uDFFF])|(?<![\uD800-\uDBFF])[\uDC00-\uDFFF]/g;
 
-const sanitizeXmlText = (text: string): string => text.replace(INVALID_XML_CHARACTERS, '\uFFFD');
+export const sanitizeXmlText = (text: string): string =>
+  text.replace(INVALID_XML_CHARACTERS, '\uFFFD');
 
 export const createTextNode = (text: string): Text => new Text(sanitizeXmlText(text));
 

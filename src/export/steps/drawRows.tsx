@@ -43,6 +43,8 @@ export interface RowFrame {
   readonly width: number;
   /** Puts the names of messages beside the text instead of below it, to make the rows lower. */
   readonly isCompact: boolean;
+  /** Leaves out the times and the routine messages, to make the rows narrower. */
+  readonly isNarrow?: boolean;
 }
 
 /** `drawn` is centered on y = 0. */
@@ -99,10 +101,10 @@ function drawStep(
   run: RunView,
   step: RunStep,
   sent: readonly SentGroup[],
-  { left, right, isCompact }: RowFrame,
+  { left, right, isCompact, isNarrow }: RowFrame,
   timeWidth: number,
 ): DrawnRow {
-  const room = right - left - timeWidth - GAP;
+  const room = right - left - (isNarrow ? 0 : timeWidth + GAP);
   const textWidth = isCompact && sent.length > 0 ? Math.round(room * TEXT_SHARE) : room;
   const texts = drawTextLines(run, step, textWidth);
   const names = sent.flatMap((group) =>
@@ -116,18 +118,21 @@ function drawStep(
       <>
         {stackLines(first, left)}
         {stackLines(second, left + textWidth + GAP)}
-        <text x={right} y={4.5} textAnchor="end" {...SMALL_TEXT}>
-          {formatStepTime(run, step)}
-        </text>
+        {!isNarrow && (
+          <text x={right} y={4.5} textAnchor="end" {...SMALL_TEXT}>
+            {formatStepTime(run, step)}
+          </text>
+        )}
       </>
     ),
   };
 }
 
-function drawBand(run: RunView, band: Band, { left, right, width, isCompact }: RowFrame): DrawnRow {
+function drawBand(run: RunView, band: Band, frame: RowFrame): DrawnRow {
+  const { left, right, width, isCompact, isNarrow } = frame;
   const wait = formatWait(run, band);
   const room = right - left - estimateTextWidth(wait, MIN_FONT_PX, true) - GAP;
-  const traffic = [{ text: formatBandTraffic(run, band), isBold: false }];
+  const traffic = [{ text: isNarrow ? '' : formatBandTraffic(run, band), isBold: false }];
   const lines = wrapStyledText(traffic, MIN_FONT_PX, room).map((line, at) => (
     <text key={at} y={4.5} textAnchor="end" {...SMALL_TEXT}>
       {drawParts(line)}

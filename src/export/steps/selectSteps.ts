@@ -50,18 +50,30 @@ export function findElectionEnd(run: RunView): number {
   return end;
 }
 
-/** Reads backward and stops at the limit, so the cost does not grow with the run. */
+/**
+ * Lists the last steps that have an event in [from, to). Reads backward and stops at the limit, so
+ * the cost does not grow with the run.
+ */
+export function listLastSteps(
+  run: RunView,
+  to: number,
+  most: number,
+  from = 0,
+  options?: StepOptions,
+): readonly RunStep[] {
+  const steps: RunStep[] = [];
+  for (const whole of iterateStepsBefore(run, to, options)) {
+    const step = cutStep(run, whole, to);
+    if (step.until <= from || steps.push(step) === most) break;
+  }
+  return steps.reverse();
+}
+
 export function selectSteps(run: RunView, request: StepsRequest, isSlide: boolean): StepSelection {
   const { range } = request;
   const end = range ? { event: run.trace.countAt(range.toUs), us: range.toUs } : run.playhead;
-  const listLast = (most: number, from: number): readonly RunStep[] => {
-    const steps: RunStep[] = [];
-    for (const whole of iterateStepsBefore(run, end.event, request)) {
-      const step = cutStep(run, whole, end.event);
-      if (step.until <= from || steps.push(step) === most) break;
-    }
-    return steps.reverse();
-  };
+  const listLast = (most: number, from: number): readonly RunStep[] =>
+    listLastSteps(run, end.event, most, from, request);
   const isShort = (): boolean =>
     listLast(MAX_STEPS_OF_SHORT_RUN + 1, 0).length <= MAX_STEPS_OF_SHORT_RUN;
   const from = range ? run.trace.countAt(range.fromUs - 1) : isShort() ? 0 : findElectionCause(run);

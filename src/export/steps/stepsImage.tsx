@@ -1,6 +1,7 @@
 /** Exports steps as a figure that needs no page around it: a title, the rows, their outcome and a legend. */
 import type { ReactNode } from 'react';
 import { MIN_FONT_PX } from '../../drawing/fontMetrics';
+import type { PlacedRow, StepDiagramLayout } from '../../drawing/steps/diagramTypes';
 import { LANE_HEADS_HEIGHT, layoutLaneHeads } from '../../drawing/steps/layoutLaneHeads';
 import { layoutStepDiagram } from '../../drawing/steps/layoutStepDiagram';
 import { groupSentByStep, listStepMessages } from '../../drawing/steps/stepMessages';
@@ -20,8 +21,9 @@ import { centerSvgDrawing } from '../svgDocument';
 import type { SvgDrawing } from '../svgDocument';
 import { SvgNode } from '../svgTree';
 import { drawRows } from './drawRows';
+import type { RowFrame } from './drawRows';
 import { drawStepLegend } from './drawStepLegend';
-import { MAX_STEPS } from './selectSteps';
+import { MAX_STEPS, listLastSteps } from './selectSteps';
 import type { StepSelection } from './selectSteps';
 import { wrapStyledText } from './wrapStyledText';
 
@@ -32,6 +34,9 @@ const TEXTS_WIDTH = 440;
 const LANES_WIDTH = { each: 56, least: 288, most: 720 };
 /** A slide is drawn at the smallest size at which its rows fit, and then scaled. */
 const SLIDE_WIDTH = { least: 864, growth: 1.05 };
+
+/** The lanes of the latest steps, which share a slide with the cluster. */
+const NARROW_LANES = { each: 32, least: 96, share: 0.5 };
 
 const TITLE = { fontSize: 17, fontWeight: 700, fill: 'var(--ink)' };
 const OUTCOME = { fontSize: 16, fontWeight: 400, fill: 'var(--ink)' };
@@ -97,14 +102,23 @@ function getLanesWidth({ world }: RunView): number {
   return Math.min(most, Math.max(least, each * world.ids.length));
 }
 
-function drawFigure(figure: Figure, width: number, isCompact: boolean): readonly Block[] {
-  const { run, formatter, steps, end, messages, outcome } = figure;
-  const lanesWidth = Math.min(Math.max(getLanesWidth(run), width / 3), width - TEXTS_WIDTH);
-  const frame = { left: lanesWidth + GAP, right: width - MARGIN, width, isCompact };
+interface Diagram {
+  /** The names of the lanes, and the rows below them. */
+  readonly blocks: readonly Block[];
+  readonly layout: StepDiagramLayout;
+  readonly lastRow: PlacedRow;
+}
+
+function drawDiagram(
+  { run, formatter, steps, end, messages }: Omit<Figure, 'title' | 'outcome' | 'exceeded'>,
+  frame: RowFrame,
+): Diagram {
+  const lanesWidth = frame.left - GAP;
   const lastBand = findBand(run, steps.at(-1)!.until, end);
   const rows = [...insertBands(run, steps), ...(lastBand ? [lastBand] : [])];
   const { placed, drawn } = drawRows(run, rows, groupSentByStep(steps, messages), frame);
-  const { bottom } = placed.at(-1)!;
+  const lastRow = placed.at(-1)!;
+  const { bottom } = lastRow;
   const hasFlights = messages.some(({ endedBy }) => endedBy < 0 || endedBy >= end.event);
   const height = bottom + (hasFlights ? FLIGHTS_HEIGHT : GAP);
   // Crowded rows keep the winner's messages.
@@ -112,8 +126,6 @@ function drawFigure(figure: Figure, width: number, isCompact: boolean): readonly
   const preferredNode = election?.winner ?? null;
   const options = { width: lanesWidth, height, until: end.event, preferredNode };
   const layout = layoutStepDiagram(run, placed, messages, options);
-  const legend = drawStepLegend(layout, formatter, width - 2 * MARGIN);
-  const crowded = layout.onlyNode ? formatter.t('steps.crowded', { node: layout.onlyNode }) : '';
   const body = (
     <>
       {drawn}
@@ -125,18 +137,33 @@ function drawFigure(figure: Figure, width: number, isCompact: boolean): readonly
       <StepDiagram layout={layout} />
     </>
   );
-  return [
+  const blocks = [
     {
       height: LANE_HEADS_HEIGHT,
       drawn: <LaneHeads heads={layoutLaneHeads(run, lanesWidth, steps[0]!.first)} />,
     },
-    drawDivider(width, 0),
+    drawDivider(frame.width, 0),
     { height, drawn: body },
+  ];
+  return { blocks, layout, lastRow };
+}
+
+const formatCrowdedNote = ({ onlyNode }: StepDiagramLayout, { t }: ExportTextFormatter): string =>
+  onlyNode ? t('steps.crowded', { node: onlyNode }) : '';
+
+function drawFigure(figure: Figure, width: number, isCompact: boolean): readonly Block[] {
+  const { run, formatter, outcome } = figure;
+  const lanesWidth = Math.min(Math.max(getLanesWidth(run), width / 3), width - TEXTS_WIDTH);
+  const frame = { left: lanesWidth + GAP, right: width - MARGIN, width, isCompact };
+  const { blocks, layout } = drawDiagram(figure, frame);
+  const legend = drawStepLegend(layout, formatter, width - 2 * MARGIN);
+  return [
+    ...blocks,
     drawDivider(width, GAP),
     drawParagraph(outcome, OUTCOME, width),
     { height: 4, drawn: null },
     { ...legend, drawn: <g transform={`translate(${MARGIN} 0)`}>{legend.drawn}</g> },
-    drawParagraph(crowded, NOTE, width),
+    drawParagraph(formatCrowdedNote(layout, formatter), NOTE, width),
   ];
 }
 
@@ -200,4 +227,56 @@ export function drawSteps(
   ];
   const drawing = { shape, width, height, title: name, text: text.filter(Boolean).join(' ') };
   return isSlide ? centerSvgDrawing(drawing, width, (width * 9) / 16) : drawing;
+}
+
+/**
+ * Draws as many steps as fit, up to the playhead, and highlights the last row. If not even one
+ * fits, the drawing is larger than `size`, in the same proportions. Null before the first step.
+ */
+export function drawLatestSteps(
+  run: RunView,
+  formatter: ExportTextFormatter,
+  size: { readonly width: number; readonly height: number },
+): SvgDrawing | null {
+  const latest = listLastSteps(run, run.playhead.event, MAX_STEPS.slide);
+  if (latest.length === 0) return null;
+  const { width, height } = size;
+  const { each, least, share } = NARROW_LANES;
+  const left = GAP + Math.min(Math.max(least, each * run.world.ids.length), share * width);
+  const frame = { left, right: width - GAP / 2, width, isCompact: false, isNarrow: true };
+  let fitting = null;
+  for (let count = 1; count <= latest.length; count++) {
+    const steps = latest.slice(-count);
+    const messages = listStepMessages(
+      run,
+      steps.flatMap((step) => step.events),
+    );
+    const diagram = drawDiagram({ run, formatter, steps, messages, end: run.playhead }, frame);
+    const note = drawParagraph(formatCrowdedNote(diagram.layout, formatter), NOTE, width);
+    const stack = stackBlocks([...diagram.blocks, note]);
+    if (stack.height > height) break;
+    fitting = { ...diagram, ...stack, steps };
+  }
+  if (fitting === null)
+    return drawLatestSteps(run, formatter, { width: 1.2 * width, height: 1.2 * height });
+  const { top, bottom } = fitting.lastRow;
+  const card = { x: 0.5, y: 0.5, width: width - 1, height: height - 1, rx: 8 };
+  const shape = new SvgNode('g');
+  renderReactToSvgTree(
+    shape,
+    <>
+      <rect {...card} fill="var(--surface)" />
+      <rect
+        y={LANE_HEADS_HEIGHT + top}
+        width={width}
+        height={bottom - top}
+        fill="var(--lead-soft)"
+      />
+      {fitting.drawn}
+      <rect {...card} fill="none" stroke="var(--line)" />
+    </>,
+  );
+  const rows = fitting.steps.map((step) => `${formatRow(describeRow(run, step))}.`);
+  const text = [formatter.t('stepsImage.description'), ...rows].join(' ');
+  return { shape, width, height, title: '', text };
 }

@@ -82,6 +82,7 @@ export const dialogTexts = {
     'The simulation runs in your browser. Every run is deterministic, so you can step through it in both directions or share it as a URL.',
 
   'export.title': 'Export',
+  'slides.title': 'Slides',
   'solution.title': 'Worked solution',
   'worksheet.title': 'Print worksheets',
   'quiz.title': 'Export a question bank',

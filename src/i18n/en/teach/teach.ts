@@ -41,6 +41,7 @@ export const teachTexts = {
   'teach.do.share': 'Share',
   'teach.do.print': 'Print',
   'teach.do.export': 'Export',
+  'teach.do.slides': 'Slides',
   'teach.do.scorm': 'Export a SCORM package',
   'teach.do.delete': 'Delete',
   'teach.more': 'More actions: {{title}}',

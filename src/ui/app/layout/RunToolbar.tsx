@@ -16,7 +16,9 @@ import { getLessonStore } from '../../state/stores/lessonStore';
 export function RunToolbar(): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
-  const renderButton = (action: 'scenarios' | 'setup' | 'whatIf' | 'present'): ReactNode => (
+  const renderButton = (
+    action: 'scenarios' | 'setup' | 'whatIf' | 'slides' | 'present',
+  ): ReactNode => (
     <ActionButton
       action={action}
       showLabel
@@ -56,6 +58,7 @@ export function RunToolbar(): ReactNode {
           icon={Ellipsis}
         />
         <hr aria-hidden />
+        {renderButton('slides')}
         {renderButton('present')}
         <ActionButton action="share" variant="outlined" showLabel expanded={dialog === 'share'} />
       </div>

@@ -81,6 +81,7 @@ export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
   batch: createLazyDialog(otherDialogs, 'ExperimentsDialog'),
   export: createLazyDialog(loaders.export, 'ExportDialog'),
   solution: createLazyDialog(loaders.solution, 'SolutionDialog'),
+  slides: createLazyDialog(() => import('../../features/slides/SlidesDialog'), 'SlidesDialog'),
   worksheet: createLazyDialog(loaders.exams, 'WorksheetDialog'),
   quiz: createLazyDialog(loaders.exams, 'QuizExportDialog'),
 };

@@ -22,6 +22,7 @@ export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
   typeof import('../../../i18n/en/exerciseAnswer').exerciseAnswerTexts &
   typeof import('../../../i18n/en/simulate/exerciseForm').exerciseFormTexts &
   typeof import('../../../i18n/en/export').exportTexts &
+  typeof import('../../../i18n/en/slides').slidesTexts &
   typeof import('../../../i18n/en/faultActions').faultActionTexts &
   typeof import('../../../i18n/en/glossary').glossaryTexts &
   typeof import('../../../i18n/en/teach/grading').gradingTexts &

@@ -5,6 +5,7 @@ import {
   Bug,
   ChartScatter,
   CircleQuestionMark,
+  GalleryThumbnails,
   Gauge,
   Info,
   Moon,
@@ -64,6 +65,7 @@ function RunItems(): ReactNode {
       <Submenu label={t('pace.group')} icon={Gauge}>
         <SpeedMenuItems />
       </Submenu>
+      <PageActionMenuItem action="slides" icon={GalleryThumbnails} />
       <PageActionMenuItem action="present" />
     </MenuSection>
   );

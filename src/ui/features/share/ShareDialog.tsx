@@ -2,7 +2,7 @@
  * The Share dialog: a share link to the current event, and the run as a file. If the browser blocks
  * copying, the link is selected so that the user can copy it.
  */
-import { BookPlus, Download } from 'lucide-react';
+import { BookPlus, Download, GalleryThumbnails } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -90,6 +90,7 @@ export function ShareDialog({ programWarning, onOpenFile }: Props): ReactNode {
         <h3>{t('share.images')}</h3>
         <div className="row">
           <ActionButton action="export" showLabel variant="outlined" />
+          <ActionButton action="slides" showLabel variant="outlined" icon={GalleryThumbnails} />
           <ActionButton
             action="addToLesson"
             showLabel

@@ -192,6 +192,13 @@ export const TOOL_PAGE_ACTIONS = {
     icon: ImageDown,
     go: createDialogOpener('export'),
   },
+  slides: {
+    group: 'page',
+    words: 'Slides for PowerPoint or PDF',
+    button: 'Slides',
+    keys: [],
+    go: createDialogOpener('slides'),
+  },
   solution: {
     group: 'page',
     words: 'Worked solution to print or download',

@@ -21,6 +21,7 @@ export type DialogId =
   | 'whatIf'
   | 'breakIt'
   | 'solution'
+  | 'slides'
   | 'promises'
   | 'keys'
   | 'setup'

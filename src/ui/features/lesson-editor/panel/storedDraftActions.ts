@@ -6,6 +6,7 @@ import type { App } from '../../../state/context/appContext';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { markOwnHomework } from '../../../state/stores/ownHomework';
 import { openGradingPage } from '../../../state/actions/openGradingPage';
+import { openLessonSlides } from '../../../state/actions/openLessonSlides';
 import { openScormExport } from '../../../state/actions/openScormExport';
 import { previewLesson } from '../../lesson/control/openLessonInstance';
 import { openQuizExport, openWorksheetDialog } from '../../../state/actions/worksheetLauncher';
@@ -66,6 +67,7 @@ export const STORED_DRAFT_ACTIONS = {
   grade: withLesson((lesson, _progressId, app) => openGradingPage(app, { lesson })),
   print: withLesson(({ lesson }) => openWorksheetDialog(lesson), buildExamLesson),
   export: withLesson(({ lesson }) => openQuizExport(lesson), buildExamLesson),
+  slides: withLesson((lesson) => openLessonSlides({ lesson })),
   scorm: withLesson(openScormExport, buildPlayableLesson),
   delete: (_app, id) => deleteStoredDraft(id),
 } satisfies Record<string, DraftAction>;

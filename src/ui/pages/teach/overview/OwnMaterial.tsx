@@ -129,6 +129,7 @@ function DraftRow({ draft }: { readonly draft: DraftSummary }): ReactNode {
   const others: readonly DraftAction[] = [
     'edit',
     isHomework ? 'present' : 'grade',
+    ...(isHomework ? [] : (['slides'] as const)),
     'scorm',
     'delete',
   ];

@@ -6,6 +6,7 @@ import { teachTexts } from '../../../../i18n/en/teach/teach';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import { Button } from '../../../components/Button';
 import { useDocumentTitle } from '../../../lib/useDocumentTitle';
+import { openLessonSlides } from '../../../state/actions/openLessonSlides';
 import type { PlannedLecture } from '../../../state/catalog/syllabus.precomputed';
 import { lectures } from '../../../state/catalog/syllabus.precomputed';
 import { topics } from '../../../state/catalog/syllabusProgress';
@@ -143,6 +144,12 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
         onPress={openWithNotes}
       >
         {t('teach.notes')}
+      </Button>
+      <Button
+        aria-label={t('teach.of', { action: t('teach.do.slides'), title })}
+        onPress={() => openLessonSlides({ lectureId: id })}
+      >
+        {t('teach.do.slides')}
       </Button>
       <CopyLinkButton {...material} title={title} />
     </PlanCard>

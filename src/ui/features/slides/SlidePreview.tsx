@@ -1,0 +1,86 @@
+/** Shows one slide, and thumbnails to choose it. Meanwhile, the browser prints the slides instead of the page. */
+import type { ReactNode } from 'react';
+import { useEffect, useId, useState } from 'react';
+import { createPortal } from 'react-dom';
+import { useTranslation } from 'react-i18next';
+import type { DeckSlide } from '../../../export/slides/slideTypes';
+import { SlideView } from './SlideView';
+import '../export/print.css';
+
+function usePictureUrls(slides: readonly DeckSlide[]): ReadonlyMap<string, string> {
+  const [urls, setUrls] = useState<ReadonlyMap<string, string>>(new Map());
+  useEffect(() => {
+    const svgs = new Set(slides.flatMap(({ pictures }) => pictures.map(({ svg }) => svg)));
+    const toUrl = (svg: string): string =>
+      URL.createObjectURL(new Blob([svg], { type: 'image/svg+xml' }));
+    const created = new Map([...svgs].map((svg) => [svg, toUrl(svg)]));
+    setUrls(created);
+    return () => created.forEach((url) => URL.revokeObjectURL(url));
+  }, [slides]);
+  return urls;
+}
+
+function PrintSheet({ children }: { readonly children: ReactNode }): ReactNode {
+  const [sheet] = useState(() =>
+    Object.assign(document.createElement('div'), { className: 'print-sheet slides-sheet' }),
+  );
+  useEffect(() => {
+    // The style sheet hides what follows it.
+    document.body.prepend(sheet);
+    return () => sheet.remove();
+  }, [sheet]);
+  return createPortal(children, sheet);
+}
+
+export async function printSlides(): Promise<void> {
+  const images = document.querySelectorAll<HTMLImageElement>('.slides-sheet img');
+  await Promise.all([...images].filter(({ complete }) => !complete).map((one) => one.decode()));
+  window.print();
+}
+
+interface Props {
+  readonly slides: readonly DeckSlide[];
+  /** The slides before the options were applied, which change less often. */
+  readonly drawn: readonly DeckSlide[];
+}
+
+export function SlidePreview({ slides, drawn }: Props): ReactNode {
+  const { t } = useTranslation();
+  const name = useId();
+  const urls = usePictureUrls(drawn);
+  const [chosen, setChosen] = useState<number | null>(null);
+  // A picture says more about the deck than its title slide.
+  const pictured = slides.findIndex(({ pictures }) => pictures.length > 0);
+  const shown = Math.min(chosen ?? Math.max(0, pictured), slides.length - 1);
+  return (
+    <>
+      <section className="slides__preview" aria-label={t('slides.preview', { number: shown + 1 })}>
+        <SlideView slide={slides[shown]!} urls={urls} />
+      </section>
+      <div className="slides__list" role="radiogroup" aria-labelledby={name}>
+        <h3 id={name}>{t('slides.count', { count: slides.length })}</h3>
+        <div className="slides__thumbnails">
+          {slides.map((slide, at) => (
+            <label key={at}>
+              <input
+                type="radio"
+                name={name}
+                checked={at === shown}
+                onChange={() => setChosen(at)}
+              />
+              <SlideView slide={slide} urls={urls} isThumbnail />
+              <span>
+                <b>{at + 1}</b> {slide.title}
+              </span>
+            </label>
+          ))}
+        </div>
+      </div>
+      <PrintSheet>
+        {slides.map((slide, at) => (
+          <SlideView key={at} slide={slide} urls={urls} />
+        ))}
+      </PrintSheet>
+    </>
+  );
+}

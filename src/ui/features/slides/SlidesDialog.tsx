@@ -1,0 +1,157 @@
+/** The Slides dialog: a preview of a run's or a lesson's slides, to save as PowerPoint or to print. */
+import { Download, Printer } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useTranslation } from 'react-i18next';
+import { needsWholeWidth } from '../../../export/slides/slidePictures';
+import type { Deck } from '../../../export/slides/slideTypes';
+import { compareTexts } from '../../../i18n/en/compare';
+import { faultActionTexts } from '../../../i18n/en/faultActions';
+import { slidesTexts } from '../../../i18n/en/slides';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import { Button } from '../../components/Button';
+import { Checkbox } from '../../components/forms/Checkbox';
+import { ProgressBar } from '../../components/ProgressBar';
+import { findReachWarning, useShareUrl } from '../../lib/shareUrl';
+import { useAsyncValue } from '../../lib/useAsyncValue';
+import { slidesRequestStore } from '../../state/actions/openLessonSlides';
+import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
+import { useApp } from '../../state/context/appContext';
+import { ActionButton } from '../actions/ActionButton';
+import { ExportButton } from '../notices/ExportButton';
+import { LinkReach } from '../share/LinkReach';
+import { buildLessonDeck } from './buildLessonDeck';
+import { buildRunDeck } from './buildRunDeck';
+import { applyInclusions } from './deckBuilding';
+import type { SlideSource } from './findSlideSource';
+import { findSlideSource } from './findSlideSource';
+import { savePowerPoint } from './savePowerPoint';
+import { SlidePreview, printSlides } from './SlidePreview';
+import './slides.css';
+
+// A lesson's comparisons need the texts of Compare.
+registerUiTranslations({ ...faultActionTexts, ...compareTexts, ...slidesTexts });
+
+export function SlidesDialog(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const [request] = useState(slidesRequestStore.getState);
+  useEffect(() => slidesRequestStore.setState(null, true), []);
+  // Unlike `controls.pause`, this does not write the run to the URL, which may be Teach's.
+  useEffect(() => app.stores.player.setState({ playing: false }), [app]);
+  const source = useAsyncValue(useCallback(() => findSlideSource(app, request), [app, request]));
+  if (source === null) return <p role="status">{t('slides.building')}</p>;
+  if (typeof source !== 'string') return <SlidesForm source={source} />;
+  return (
+    <div className="stack stack--start">
+      <p>{t(`slides.${source}`)}</p>
+      {source === 'comparison' && <ActionButton action="export" showLabel variant="outlined" />}
+    </div>
+  );
+}
+
+function SlidesForm({ source }: { readonly source: SlideSource }): ReactNode {
+  const { t } = useTranslation();
+  const hasProgram = 'scenario' in source && source.scenario.program !== undefined;
+  const [hasDiagram, setHasDiagram] = useState('lesson' in source || !needsWholeWidth(source));
+  const [included, setIncluded] = useState({
+    hasTitle: true,
+    hasLinks: !hasProgram,
+    hasNotes: false,
+  });
+  const site = useShareUrl('');
+  const deck = useAsyncValue(
+    useCallback(
+      (isWanted: () => boolean) =>
+        'lesson' in source
+          ? buildLessonDeck(source, { hasDiagram, isWanted })
+          : buildRunDeck(source, { hasDiagram, isWanted }),
+      [source, hasDiagram],
+    ),
+  );
+  const slides = useMemo(
+    () => applyInclusions(deck?.slides ?? [], included, site),
+    [deck, included, site],
+  );
+  const renderCheckbox = (key: keyof typeof included): ReactNode => (
+    <Checkbox
+      label={t(`slides.${key}`)}
+      checked={included[key]}
+      onChange={(isOn) => setIncluded({ ...included, [key]: isOn })}
+    />
+  );
+  const isPublic = findReachWarning() === null;
+  const status = deck === null ? t('slides.building') : slides[0] ? null : t('slides.none');
+  return (
+    <div className="slides">
+      <div className="slides__options">
+        <fieldset>
+          <legend>{t('slides.include')}</legend>
+          {renderCheckbox('hasTitle')}
+          <Checkbox label={t('slides.hasDiagram')} checked={hasDiagram} onChange={setHasDiagram} />
+          {('lesson' in source || source.scenario.notes) && renderCheckbox('hasNotes')}
+          {included.hasNotes && <p className="note">{t('slides.notesNote')}</p>}
+          {renderCheckbox('hasLinks')}
+          {hasProgram && <p className="note">{t('slides.programNote')}</p>}
+          {included.hasLinks && isPublic && (
+            <p className="note">{t('slides.site', { host: new URL(site).host })}</p>
+          )}
+        </fieldset>
+        {included.hasLinks && !isPublic && <LinkReach />}
+        <SaveButtons deck={{ title: deck?.title ?? '', slides }} disabledReason={status} />
+      </div>
+      <div className="slides__warnings" role="status">
+        {[...new Set(deck?.warnings)].map((warning) => (
+          <p key={warning} className="callout">
+            {warning}
+          </p>
+        ))}
+      </div>
+      {deck !== null && status === null ? (
+        <SlidePreview slides={slides} drawn={deck.slides} />
+      ) : (
+        <p className="slides__preview slides__status" role="status">
+          {status}
+        </p>
+      )}
+    </div>
+  );
+}
+
+interface SaveButtonsProps {
+  readonly deck: Pick<Deck, 'title' | 'slides'>;
+  readonly disabledReason: string | null;
+}
+
+function SaveButtons({ deck, disabledReason }: SaveButtonsProps): ReactNode {
+  const { t } = useTranslation();
+  const [progress, setProgress] = useState<number | null>(null);
+  const save = async (): Promise<void> => {
+    setProgress(0);
+    await runExportAndReportErrors(() => savePowerPoint(deck, setProgress));
+    setProgress(null);
+  };
+  return (
+    <div className="slides__save">
+      {progress === null ? (
+        <p className="note">{t('slides.editable')}</p>
+      ) : (
+        <ProgressBar label={t('slides.saving')} value={progress} />
+      )}
+      <Button
+        variant="primary"
+        icon={Download}
+        disabledReason={progress === null ? disabledReason : t('slides.saving')}
+        onPress={() => void save()}
+      >
+        {t('slides.save')}
+      </Button>
+      <ExportButton
+        label={t('slides.print')}
+        icon={Printer}
+        disabledReason={disabledReason}
+        save={printSlides}
+      />
+    </div>
+  );
+}

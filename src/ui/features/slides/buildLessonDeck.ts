@@ -1,0 +1,145 @@
+/** Builds the slides of a lesson or a lecture. */
+import i18next from 'i18next';
+import { chooseLessonNodeLayout } from '../../../drawing/layout/chooseLessonNodeLayout';
+import { createExportTextFormatter } from '../../../export/exportTextFormatter';
+import { buildImageCaption } from '../../../export/imageCaption';
+import { PICTURE_FRAMES } from '../../../export/slides/slideLayouts';
+import {
+  drawClusterPicture,
+  drawComparisonPicture,
+  drawStepPictures,
+  needsWholeWidth,
+} from '../../../export/slides/slidePictures';
+import type { Deck, DeckSlide } from '../../../export/slides/slideTypes';
+import type { LoadedLesson, PlayableScene } from '../../../lessons';
+import {
+  describeInstance,
+  finishSceneDryRun,
+  hasVariants,
+  instantiateLesson,
+  seekSessionToPosition,
+} from '../../../lessons';
+import { getSceneView } from '../../../lessons/sceneSteps';
+import { hasFullScreenRules } from '../../../lessons/slides';
+import { createSession } from '../../../session/createSession';
+import type { Playhead, Session } from '../../../session/types';
+import { getSceneUrl } from '../../lib/route';
+import { skipStartupEvents } from '../../state/player/seekToStart';
+import { getComparedClusterNames } from '../compare/clusterNames';
+import { summarizeComparison } from '../compare/summarizeComparison';
+import { getSectionTitleAt } from '../lesson/control/lessonSections';
+import { needsGivens } from '../lesson/control/sceneDisplayRules';
+import { buildLessonSceneScenario } from '../lesson/control/sceneRun';
+import type { DeckOptions } from './deckBuilding';
+import { createTitleSlide, mapInTimeSlices } from './deckBuilding';
+import type { SceneContent } from './sceneContents';
+import { listSceneContents, parseLessonText } from './sceneContents';
+import { createSlideLink } from './slideLinks';
+
+export interface LessonSource {
+  readonly lesson: LoadedLesson;
+  /** Opens the lesson on any site. Without it, a slide links to its scene's run. */
+  readonly fragment: string | null;
+}
+
+/** Takes the place of a student's ID, so that a lesson always gives the same slides. */
+const VARIANT_KEY = 'slides';
+
+/** Opens the scene's clusters, with the scene's view settings. */
+function openRuns(scene: PlayableScene): readonly Session[] {
+  return [scene, ...(scene.beside ?? [])].map(({ scenario, algorithm }) =>
+    createSession(buildLessonSceneScenario(scenario, getSceneView(scene), null), algorithm),
+  );
+}
+
+function seekRuns([first, ...others]: readonly Session[], position: Playhead): void {
+  seekSessionToPosition(first!, position);
+  skipStartupEvents(first!);
+  for (const run of others) run.seekUs(position.us);
+}
+
+function drawScene(
+  playable: PlayableScene,
+  runs: readonly Session[],
+  { kind, body }: SceneContent,
+  hasDiagram: boolean,
+): Pick<DeckSlide, 'layout' | 'pictures'> {
+  const { scene } = playable;
+  if (scene.textOnly || hasFullScreenRules(scene)) return { layout: 'Text', pictures: [] };
+  const stage = {
+    messages: getSceneView(playable)?.messages ?? 'focus',
+    positions: {},
+    chooseLayout: chooseLessonNodeLayout,
+  };
+  if (runs.length > 1) {
+    const names = getComparedClusterNames(runs);
+    const picture = drawComparisonPicture({
+      runs: runs.map((run, at) => ({ run, stage, name: names[at]!.short })),
+      summary: summarizeComparison(runs),
+    });
+    return { layout: 'Picture above text', pictures: [picture] };
+  }
+  const run = runs[0]!;
+  const formatter = createExportTextFormatter(run);
+  const pictured = { run, formatter, stage };
+  // A caption could answer the question.
+  const caption = kind === 'question' ? '' : buildImageCaption(run, formatter, null).text;
+  const alt =
+    `${i18next.t('slides.cluster', { nodes: run.world.ids.join(', ') })} ${caption}`.trim();
+  return kind === 'narration' && body.length <= 2
+    ? { layout: 'Picture above text', pictures: drawStepPictures(pictured, alt, hasDiagram) }
+    : {
+        layout: 'Picture beside text',
+        pictures: [drawClusterPicture(pictured, PICTURE_FRAMES.beside, alt)],
+      };
+}
+
+export async function buildLessonDeck(
+  { lesson: template, fragment }: LessonSource,
+  { hasDiagram, isWanted }: DeckOptions,
+): Promise<Deck> {
+  const { t } = i18next;
+  const drawn = await instantiateLesson(template, VARIANT_KEY);
+  if (!drawn.ok) throw new Error(drawn.problems.map(({ problem }) => problem).join(' '));
+  const loaded = drawn.value;
+  const { title, about = '', end = '', scenes } = loaded.lesson;
+  const varies = hasVariants(template);
+  const warnings = varies ? [t('slides.variant')] : [];
+  const instance = { template, key: VARIANT_KEY, purpose: 'lesson' } as const;
+  const createLink = (runs: readonly Session[], at: number): string => {
+    // The lesson's own link would open another variant.
+    if (fragment !== null && !varies) return getSceneUrl(fragment, at + 1);
+    if (scenes[at]!.textOnly) return '';
+    const link = createSlideLink(runs);
+    if (link.warning !== undefined) warnings.push(link.warning);
+    return link.fragment;
+  };
+  const buildSlides = (playable: PlayableScene, at: number): readonly DeckSlide[] => {
+    const { scene } = playable;
+    const dryRun = finishSceneDryRun(playable);
+    const { from, until, missing } = dryRun;
+    const section = scene.part === undefined ? [] : [createTitleSlide(scene.part, [])];
+    if (from === null || until === null) {
+      warnings.push(t('slides.brokenScene', { title: scene.title, why: missing?.why }));
+      return section;
+    }
+    const hasGivens = needsGivens({ loaded, instance, at }) && !scene.shortSay;
+    const runs = openRuns(playable);
+    const showsDiagram = hasDiagram && !dryRun.isStill && !needsWholeWidth(runs[0]!);
+    const contents = listSceneContents(dryRun, hasGivens ? describeInstance(playable) : []);
+    const slides = contents.map((content): DeckSlide => {
+      seekRuns(runs, content.kind === 'question' ? from : until);
+      return {
+        ...content,
+        ...drawScene(playable, runs, content, showsDiagram),
+        footer: getSectionTitleAt(scenes, at) || title,
+        link: createLink(runs, at),
+      };
+    });
+    return [...section, ...slides];
+  };
+  const slides = (await mapInTimeSlices(loaded.scenes, buildSlides, isWanted)).flat();
+  const summary = createTitleSlide(t('slides.summary'), parseLessonText(end));
+  if (summary.body.length > 0) slides.push({ ...summary, layout: 'Text', footer: title });
+  return { title, slides: [createTitleSlide(title, parseLessonText(about)), ...slides], warnings };
+}

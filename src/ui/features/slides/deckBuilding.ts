@@ -1,0 +1,45 @@
+/** What the decks of runs and of lessons share. */
+import type { DeckSlide, Paragraph } from '../../../export/slides/slideTypes';
+import { runInTimeSlices } from '../../lib/timeSlicing';
+
+export interface DeckOptions {
+  readonly hasDiagram: boolean;
+  /** Once this returns false, the deck is left incomplete. */
+  readonly isWanted: () => boolean;
+}
+
+export function createTitleSlide(title: string, body: readonly Paragraph[], notes = ''): DeckSlide {
+  return { layout: 'Title', title, body, pictures: [], footer: '', link: '', notes };
+}
+
+export async function mapInTimeSlices<Item, Result>(
+  items: readonly Item[],
+  convert: (item: Item, at: number) => Result,
+  isWanted: () => boolean,
+): Promise<readonly Result[]> {
+  const results: Result[] = [];
+  await runInTimeSlices(() => {
+    const at = results.length;
+    return at === items.length || results.push(convert(items[at]!, at)) === items.length;
+  }, isWanted);
+  return results;
+}
+
+export interface Inclusions {
+  readonly hasTitle: boolean;
+  readonly hasLinks: boolean;
+  readonly hasNotes: boolean;
+}
+
+/** Leaves out what the user has not asked for, and makes the links open on `site`. */
+export function applyInclusions(
+  slides: readonly DeckSlide[],
+  { hasTitle, hasLinks, hasNotes }: Inclusions,
+  site: string,
+): readonly DeckSlide[] {
+  return slides.slice(hasTitle ? 0 : 1).map((slide) => ({
+    ...slide,
+    link: hasLinks && slide.link !== '' ? site + slide.link : '',
+    notes: hasNotes ? slide.notes : '',
+  }));
+}

@@ -1,0 +1,156 @@
+/** Tests the decks of runs and lessons by reading their PowerPoint files. */
+import { strFromU8, unzipSync } from 'fflate';
+import { DomUtils, parseDocument } from 'htmlparser2';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { writePowerPointFile } from '../../../export/slides/powerPointFile';
+import { placeTexts, toParagraphs } from '../../../export/slides/slideLayouts';
+import type { Deck } from '../../../export/slides/slideTypes';
+import { compareTexts } from '../../../i18n/en/compare';
+import { initialPageTexts } from '../../../i18n/en/initialPage';
+import { slidesTexts } from '../../../i18n/en/slides';
+import { initTranslations, registerUiTranslations } from '../../../i18n/initTranslations';
+import { ask, loadScenes, unwrap } from '../../../lessons/testing/loadTestLesson';
+import { narrationTexts } from '../../../narration/narrationTexts';
+import { decodeShareLink } from '../../../scenario/links/shareLink';
+import type { Scenario } from '../../../scenario/types';
+import { createSession } from '../../../session/createSession';
+import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
+import { buildLessonDeck } from './buildLessonDeck';
+import { buildRunDeck } from './buildRunDeck';
+import type { Inclusions } from './deckBuilding';
+import { applyInclusions, createTitleSlide } from './deckBuilding';
+
+beforeAll(() => {
+  initTranslations(initialPageTexts, narrationTexts);
+  registerUiTranslations({ ...compareTexts, ...slidesTexts });
+});
+
+const SITE = 'https://example.org/conclave/?a=1&b=2';
+const OPTIONS = { hasDiagram: true, isWanted: () => true };
+
+const DEMO: Scenario = {
+  v: 2,
+  name: 'Week 6',
+  algorithm: 'bully',
+  nodes: ['7', '12', '23', '42', '99'].map((id) => ({ id })),
+  initial: { leader: '99' },
+  notes: 'Ask first.',
+  commands: [
+    { id: 'crash', atMs: 500, do: 'crash', node: '99' },
+    { id: 'split', atMs: 1500, do: 'partition', groups: [['7', '12'], ['rest']] },
+    { id: 'heal', atMs: 2500, do: 'heal' },
+  ],
+};
+
+async function buildDeck(scenario: Scenario, options = OPTIONS): Promise<Deck> {
+  const algorithm = (await loadAlgorithmWithProperties(scenario.algorithm))!;
+  const stage = { messages: 'focus', positions: {} } as const;
+  return buildRunDeck({ scenario, algorithm, stage }, options);
+}
+
+/** Saves the deck, and returns what each slide of the file contains. */
+async function saveAndRead(deck: Deck, changes: Partial<Inclusions> = {}) {
+  const included = { hasTitle: true, hasLinks: true, hasNotes: false, ...changes };
+  const slides = applyInclusions(deck.slides, included, SITE);
+  const toPngUrl = async (): Promise<string> => 'data:image/png;base64,AAAA';
+  const files = unzipSync(await writePowerPointFile({ ...deck, slides }, 'Open', toPngUrl));
+  const read = (path: string): string => strFromU8(files[`ppt/${path}`]!);
+  const find = DomUtils.getElementsByTagName;
+  const parse = (path: string) => parseDocument(read(path), { xmlMode: true });
+  return slides.map((_, at) => {
+    const path = `slides/slide${at + 1}.xml`;
+    const listParagraphs = (file: string, type: string): string[] =>
+      find('p:sp', parse(file))
+        .filter((shape) => find('p:ph', shape)[0]?.attribs['type'] === type)
+        .flatMap((shape) => find('a:p', shape))
+        .map((paragraph) => DomUtils.textContent(find('a:t', paragraph)));
+    return {
+      xml: read(path),
+      title: listParagraphs(path, 'title').join(),
+      body: listParagraphs(path, 'body'),
+      notes: listParagraphs(`notesSlides/notesSlide${at + 1}.xml`, 'body').join(),
+      alts: find('p:pic', parse(path)).map((one) => find('p:cNvPr', one)[0]!.attribs['descr']),
+      link: find('Relationship', parse(`slides/_rels/slide${at + 1}.xml.rels`)).find(
+        ({ attribs }) => attribs['TargetMode'] === 'External',
+      )?.attribs['Target'],
+    };
+  });
+}
+
+describe('the slides of a run', () => {
+  it('has every step, with its caption, two described pictures and a link to that step', async () => {
+    const [cover, ...slides] = await saveAndRead(await buildDeck(DEMO));
+    expect(cover).toMatchObject({
+      title: 'Week 6',
+      body: ['Bully with nodes 7, 12, 23, 42 and 99'],
+      notes: '',
+    });
+    expect(slides).toHaveLength(14);
+    expect(slides.at(-1)!.title).toBe('The network heals');
+    const { title, body, alts, link = '' } = slides[1]!;
+    expect([title, ...body]).toEqual(['Node 99 crashes', 'Node 99, the leader, crashes.']);
+    expect(alts).toEqual([body[0], expect.stringMatching(/sequence diagram.* Node 99 crashes\.$/)]);
+    expect(link.split('#')[0]).toBe(SITE);
+    const { at, document } = unwrap(decodeShareLink(link));
+    expect(document).not.toHaveProperty('notes');
+    const run = createSession(DEMO, (await loadAlgorithmWithProperties('bully'))!, at!.event);
+    expect([run.playhead.us, run.hashAt()]).toEqual([500_000, at!.hash]);
+  });
+
+  it('stops after 100 steps, and says so', async () => {
+    const commands = Array.from({ length: 120 }, (_, at) => ({
+      atMs: 100 + at,
+      do: at % 2 === 0 ? ('crash' as const) : ('restart' as const),
+      node: 'n1',
+    }));
+    const scenario = { v: 2, algorithm: 'bully', nodes: 2, commands } as const;
+    const { slides, warnings } = await buildDeck(scenario, { ...OPTIONS, hasDiagram: false });
+    expect(slides).toHaveLength(101);
+    expect(warnings).toEqual(['The slides end after the first 100 steps.']);
+  });
+
+  it('shrinks a long text', () => {
+    const getPoints = (text: string): number | undefined =>
+      placeTexts(
+        { ...createTitleSlide('', toParagraphs(text)), layout: 'Picture above text' },
+        '',
+      )[0]?.points;
+    expect(getPoints('A new leader.')).toBe(24);
+    expect(getPoints('A new leader. '.repeat(28))).toBe(14);
+  });
+});
+
+describe('the slides of a lesson', () => {
+  const SCENES = [
+    { say: 'The **highest** ID wins.', rules: ['One', 'Two'], part: 'Bully' },
+    { ...ask('node', 'leader'), notes: 'Wait a minute.' },
+  ];
+
+  it('puts a question before its answer, and has notes only on request', async () => {
+    const lesson = await loadScenes(...SCENES);
+    const deck = await buildLessonDeck({ lesson, fragment: '#learn=x' }, OPTIONS);
+    const slides = await saveAndRead(deck);
+    expect(slides.map(({ title }) => title)).toEqual(['Test', 'Bully', '1', '2', '2: the answer']);
+    const [rules, question, answer] = slides.slice(2);
+    expect(rules!.body).toEqual(['The highest ID wins.', 'One', 'Two']);
+    expect(rules!.xml).toContain('<a:buAutoNum type="arabicPeriod"');
+    expect(rules!.xml).not.toContain('</a:r><a:pPr');
+    expect(question).toMatchObject({ link: `${SITE}#learn=x&scene=2`, notes: '' });
+    expect(question!.body.at(-1)).toBe('Well?');
+    expect(question!.alts).toEqual(['The cluster: 0, 1, 2, 3, 4, 5, 6, 7.']);
+    expect(answer!.body.slice(0, 2)).toEqual(['Well?', '6']);
+    const changed = await saveAndRead(deck, { hasTitle: false, hasLinks: false, hasNotes: true });
+    expect(changed[2]!.notes).toMatch(/^Wait a minute\.\s+Answer: 6/);
+    expect(changed.filter(({ link }) => link !== undefined)).toEqual([]);
+  });
+
+  it('links a drawn question to its run, since the lesson would draw another', async () => {
+    const lesson = await loadScenes({ ...ask('node', 'leader'), vary: { ids: true } });
+    const { slides, warnings } = await buildLessonDeck({ lesson, fragment: '#learn=x' }, OPTIONS);
+    const { nodes } = unwrap(decodeShareLink(slides[1]!.link)).document;
+    expect(slides[1]!.pictures[0]!.alt).toBe(
+      `The cluster: ${(nodes as { id: string }[]).map(({ id }) => id).join(', ')}.`,
+    );
+    expect(warnings).toEqual([slidesTexts['slides.variant']]);
+  });
+});
