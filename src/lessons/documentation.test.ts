@@ -51,6 +51,7 @@ const SCENE_KEYS: Readonly<Record<keyof LessonScene, true>> = {
   until: true,
   say: true,
   shortSay: true,
+  givens: true,
   rules: true,
   ask: true,
   task: true,

@@ -188,6 +188,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     until: optionalKey(moment),
     say: optionalKey(prose),
     shortSay: optionalKey(prose),
+    givens: optionalKey(booleanSchema),
     rules: optionalKey(listSchema(prose, 1, MAX_RULES, 'rules')),
     ask: optionalKey(createQuestionSchema(object, condition)),
     task: optionalKey(

@@ -64,6 +64,12 @@ export function isNarratedStep(scenes: readonly LessonScene[], at: number): bool
   return 'atMs' in from && isStillScene(scene, { us: msToUs(from.atMs) });
 }
 
+/** True if the scene's text stands in for an exercise's givens. */
+export function omitsGivens(scenes: readonly LessonScene[], at: number): boolean {
+  const { givens = true, ask, task } = scenes[at] ?? {};
+  return isNarratedStep(scenes, at) || !(givens || ask || task);
+}
+
 /** Only a scene that ends in the same place for every student can be continued. */
 function findObstacle(lesson: Lesson, previous: LessonScene | undefined): string | null {
   if (previous === undefined) return 'The first scene has no run to continue.';

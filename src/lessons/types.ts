@@ -67,6 +67,8 @@ export interface LessonScene {
   readonly say?: string;
   /** Replaces `say`, an exercise's givens and a bug's banner in presentation mode. */
   readonly shortSay?: string;
+  /** False hides an exercise's givens, unless the scene has a question or a task, or varies. */
+  readonly givens?: boolean;
   /** A card of rules, which later scenes can reopen. The scene is a still picture. */
   readonly rules?: readonly string[];
   readonly ask?: LessonQuestion;

@@ -57,6 +57,7 @@ export type PropertyLookup = (algorithm: Algorithm) => readonly Property[];
 
 /** A state of the run that undo and redo can restore. */
 interface RunVersion {
+  readonly runId: number;
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
   readonly commands: readonly Command[];
@@ -83,6 +84,7 @@ function toNonNegativeInteger(value: number): number {
 
 class SessionImpl implements Session {
   revision = 0;
+  runId = 0;
   furthestPlayed = 0;
   dropped: readonly Command[] = [];
   private document!: Scenario;
@@ -357,12 +359,14 @@ class SessionImpl implements Session {
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void {
     const before = this.version();
     this.start(scenario, algorithm, scenario.commands ?? []);
+    this.runId = this.revision;
     if (at !== undefined) this.seekEvent(at);
     this.remember({ kind: 'edit', action: null }, before, -1);
   }
 
   private version(): RunVersion {
     return {
+      runId: this.runId,
       scenario: this.document,
       algorithm: this.module,
       commands: this.log.commands,
@@ -403,6 +407,7 @@ class SessionImpl implements Session {
   }
 
   private goTo(version: RunVersion, forkEvent: number): void {
+    this.runId = version.runId;
     if (forkEvent < 0) this.start(version.scenario, version.algorithm, version.commands);
     else this.fork(forkEvent, this.timeAt(forkEvent), version.commands);
     // Limit the recomputation to keep undo fast. Later events are recomputed on demand.

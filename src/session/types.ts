@@ -100,6 +100,8 @@ export interface Session extends RunView {
   readonly deviations: readonly TriggeredModelDeviation[];
   /** The highest event count that the playhead has reached in this version of the run. */
   readonly furthestPlayed: number;
+  /** Changes when another run is opened, but not when this one is edited. Undo restores it. */
+  readonly runId: number;
   /** Replaces the run with a new scenario. Undo restores the previous run. */
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void;
   /**

@@ -152,7 +152,10 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
   };
   const showIndex = (view: IndexView): void => {
     if (isPresenting()) getApp().modes.togglePresentation(getApp());
+    const isCovered = pageStore.getState().index !== null;
+    const branch = isCovered ? getLeftBranch?.() : branchStore().getState();
     show('simulate', undefined, view);
+    if (branch?.origin === 'simulate') getLeftBranch = () => branch;
     if (getIndexPage(view) === 'learn') getLessonStore(apps.learn).setState({ resume: null });
   };
   const resumeSimulate = (): void => {

@@ -177,6 +177,9 @@ export class CombinedSession implements Session {
   get frontier(): Session['frontier'] {
     return this.first.frontier;
   }
+  get runId(): number {
+    return this.first.runId;
+  }
   get furthestPlayed(): number {
     return this.first.furthestPlayed;
   }

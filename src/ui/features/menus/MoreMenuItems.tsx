@@ -67,6 +67,7 @@ function RunItems(): ReactNode {
       </Submenu>
       <PageActionMenuItem action="slides" icon={GalleryThumbnails} />
       <PageActionMenuItem action="present" />
+      <PageActionMenuItem action="toLesson" />
     </MenuSection>
   );
 }

@@ -2,7 +2,7 @@
  * The Share dialog: a share link to the current event, and the run as a file. If the browser blocks
  * copying, the link is selected so that the user can copy it.
  */
-import { BookPlus, Download, GalleryThumbnails } from 'lucide-react';
+import { Download, GalleryThumbnails } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -91,13 +91,7 @@ export function ShareDialog({ programWarning, onOpenFile }: Props): ReactNode {
         <div className="row">
           <ActionButton action="export" showLabel variant="outlined" />
           <ActionButton action="slides" showLabel variant="outlined" icon={GalleryThumbnails} />
-          <ActionButton
-            action="addToLesson"
-            showLabel
-            hideShortcut
-            variant="outlined"
-            icon={BookPlus}
-          />
+          <ActionButton action="toLesson" showLabel variant="outlined" />
         </div>
       </section>
     </div>

@@ -120,7 +120,6 @@ export const TOOL_PAGE_ACTIONS = {
   addToLesson: {
     group: 'page',
     words: 'Add to lesson as a scene that starts at the playhead',
-    button: 'Add this scene to a lesson',
     keys: ['Shift+l'],
     go: (app) => app.modes.openLessonEditor(app, 'add'),
   },
@@ -169,7 +168,14 @@ export const TOOL_PAGE_ACTIONS = {
     words: 'Create a lesson',
     keys: [],
     icon: NotebookPen,
-    go: (app) => app.modes.openLessonEditor(app, 'turn'),
+    go: (app) => app.modes.openLessonEditor(app, 'toggle'),
+  },
+  toLesson: {
+    group: 'page',
+    words: 'Turn into a lesson',
+    keys: [],
+    icon: NotebookPen,
+    go: (app) => app.modes.openLessonEditor(app, 'fromRun'),
   },
   homework: {
     group: 'page',

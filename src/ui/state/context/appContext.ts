@@ -21,6 +21,9 @@ import type { Route } from '../../lib/route';
 import type { RunBranch } from '../../../session/commands/branchRun';
 import type { GuideOf } from '../stores/guideTypes';
 
+/** `fromRun` turns the shown run into a new lesson, and `add` adds it to the draft as one scene. */
+export type LessonEditorAction = 'toggle' | 'fromRun' | 'add' | 'homework';
+
 /**
  * Functions that enter and leave app modes such as lessons and presentations. The entry point
  * supplies them, so that the shared actions need not import the features that implement the modes.
@@ -31,11 +34,7 @@ export interface AppModeHandlers {
   /** Goes to a route, with a new history entry. */
   readonly navigate: (route: Route) => Promise<void>;
   readonly resumeLesson: (app: App) => void;
-  /**
-   * Opens or closes the lesson editor (`turn`), or adds the current run to the draft lesson
-   * (`add`).
-   */
-  readonly openLessonEditor: (app: App, how: 'turn' | 'add' | 'homework') => void;
+  readonly openLessonEditor: (app: App, how: LessonEditorAction) => void;
   readonly togglePresentation: (app: App) => void;
   readonly toggleQuiz: (app: App) => void;
   readonly compareAllFive: (app: App) => void;

@@ -41,7 +41,7 @@ export interface Router<App> {
     details: Pick<Branch, 'start' | 'undetecting'>,
     how?: 'resume' | 'revisit',
   ) => void;
-  /** The branch that the user has returned from, until the run that it covered changes. */
+  /** The branch that the user has returned from, until the run that it covered changes, or has left for a list. */
   readonly getLeftBranch: () => Branch | null;
   /** Uncovers the `App` that the branch came from. Returns false outside a branch. */
   readonly leaveBranch: () => boolean;

@@ -16,7 +16,7 @@ import { getLessonStore } from '../../../state/stores/lessonStore';
 /** Strips the scenario's descriptive fields and folds the user's commands into its script. */
 function toSceneScenario({ scenario, made }: RunInShareLink): Scenario {
   const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
-  const { view: _view, point: _point, ...run } = rest;
+  const { view: _view, point: _point, comments: _comments, ...run } = rest;
   return addVersionsToScenario(convertUserCommandsToScript(run), made);
 }
 

@@ -33,6 +33,8 @@ export interface DraftScene extends Omit<LessonScene, 'sameRunAs'> {
   readonly sourceKey?: string;
   /** Identifies the ready-made question that this scene is a copy of. */
   readonly origin?: string;
+  /** Set when an edit of the run has taken away the step at which the scene stopped, until the author has checked it. */
+  readonly stop?: 'changed' | 'missing';
 }
 
 export interface LessonDraft extends Omit<Lesson, 'v' | 'scenes'> {
@@ -188,6 +190,7 @@ export function draftToLesson(
         key,
         previousEnd: _,
         origin: _origin,
+        stop: _stop,
         sourceKey,
         say,
         shortSay,
@@ -272,7 +275,7 @@ export function parseLessonDraft(text: string): LessonDraft | null {
     return null;
   }
   if (typeof found !== 'object' || found === null) return null;
-  const { keys, lesson, previousEnds, sourceKeys, origins } = found as {
+  const { keys, lesson, previousEnds, sourceKeys, origins, stops } = found as {
     readonly [name: string]: unknown;
   };
   if (!Array.isArray(keys) || !keys.every((key) => typeof key === 'string')) return null;
@@ -280,8 +283,8 @@ export function parseLessonDraft(text: string): LessonDraft | null {
   const shape = parseLessonSchema(lesson, 'file');
   if (!shape.ok) return null;
   const draft = lessonToDraft(shape.value, keys);
-  const scenes = draft.scenes.map((scene, at) => {
-    const [end, sourceKey, origin] = [previousEnds, sourceKeys, origins].map((byKey) =>
+  const scenes = draft.scenes.map((scene, at): DraftScene => {
+    const [end, sourceKey, origin, stop] = [previousEnds, sourceKeys, origins, stops].map((byKey) =>
       new Map<string, unknown>(Object.entries(byKey ?? {})).get(scene.key),
     );
     const source = draft.scenes.slice(0, at).find(({ key }) => key === sourceKey);
@@ -289,6 +292,7 @@ export function parseLessonDraft(text: string): LessonDraft | null {
       ...addPreviousEnd(scene, end),
       ...(source && { sourceKey: source.key }),
       ...(typeof origin === 'string' && { origin }),
+      ...((stop === 'changed' || stop === 'missing') && { stop }),
     };
   });
   return { ...draft, scenes };
@@ -311,11 +315,12 @@ export function serializeLessonDraft({ scenes, ...draft }: LessonDraft): string 
     v: 1,
     ...draft,
     scenes: scenes.map(
-      ({ key: _, previousEnd: _end, sourceKey: _source, origin: _origin, ...scene }) => scene,
+      ({ key: _, previousEnd: _end, sourceKey: _source, origin: _origin, stop: _stop, ...scene }) =>
+        scene,
     ),
   };
-  const [previousEnds, sourceKeys, origins] = (['previousEnd', 'sourceKey', 'origin'] as const).map(
-    (field) => Object.fromEntries(scenes.map((scene) => [scene.key, scene[field]])),
-  );
-  return JSON.stringify({ keys, lesson, previousEnds, sourceKeys, origins });
+  const [previousEnds, sourceKeys, origins, stops] = (
+    ['previousEnd', 'sourceKey', 'origin', 'stop'] as const
+  ).map((field) => Object.fromEntries(scenes.map((scene) => [scene.key, scene[field]])));
+  return JSON.stringify({ keys, lesson, previousEnds, sourceKeys, origins, stops });
 }

@@ -20,6 +20,3 @@ export const closePicker = (): void => pickerStore.setState({ isOpen: false, alt
 draftStore.store.subscribe(({ open }, before) => {
   if (open !== null && open !== before.open) closePicker();
 });
-
-/** Whether the editor shows the ways to hand out the draft, instead of its scenes. */
-export const exportPanelStore = createStore(() => ({ isOpen: false }));

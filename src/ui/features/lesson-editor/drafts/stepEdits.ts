@@ -84,7 +84,14 @@ export function addStep(key: string, stepKey: string, atMs: number) {
       scene.key === key
         ? [
             scene,
-            { key: stepKey, title: '', scenario: scene.scenario, continues: true, until: { atMs } },
+            {
+              key: stepKey,
+              title: '',
+              scenario: scene.scenario,
+              continues: true,
+              givens: false,
+              until: { atMs },
+            },
           ]
         : [scene],
     ),

@@ -6,6 +6,7 @@ import { useStore } from 'zustand';
 import { hasVariants } from '../../../../lessons';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { Button } from '../../../components/Button';
+import { ActionButton } from '../../actions/ActionButton';
 import { useDraftCheck } from '../drafts/checkDraft';
 import { LessonTextField } from '../scene-form/LessonTextField';
 import { openPicker } from '../drafts/pickerStore';
@@ -30,9 +31,17 @@ export function DraftSceneList(): ReactNode {
   useEffect(() => {
     if (open !== null) scrollToOpenScene(list.current, open);
   }, [open]);
+  useEffect(() => {
+    // The button that has started the lesson is gone.
+    if (!isEmpty && document.activeElement === document.body)
+      list.current?.querySelector<HTMLElement>('[data-key]')?.focus();
+  }, [isEmpty]);
   return (
     <div className="column writing__body">
       {isEmpty && <p>{t('writing.begin')}</p>}
+      {isEmpty && draft.mode !== 'homework' && (
+        <ActionButton action="toLesson" showLabel variant="primary" />
+      )}
       <ol ref={list} aria-label={t('writing.scenes')}>
         {scenes.map((scene, at) => (
           <SceneListItem

@@ -20,8 +20,10 @@ import { LessonExportPanel } from './LessonExportPanel';
 import { DraftSceneList } from './DraftSceneList';
 import { playDraftLesson, useHideEditorWhilePresenting } from './playDraft';
 import { buildLessonDocument, getDefaultLessonTitle } from '../drafts/buildLesson';
-import { closePicker, exportPanelStore, openPicker, pickerStore } from '../drafts/pickerStore';
+import { closePicker, openPicker, pickerStore } from '../drafts/pickerStore';
+import { exportPanelStore } from './exportPanelStore';
 import { QuestionPicker } from './QuestionPicker';
+import { turnRunIntoLesson } from './startLesson';
 import { openHomeworkEditor, toggleLessonEditor } from './toggleLessonEditor';
 import { useEditorTexts } from '../scene-form/useEditorTexts';
 import { LessonTextField } from '../scene-form/LessonTextField';
@@ -30,10 +32,12 @@ import './lessonEditor.css';
 import './homeworkEditor.css';
 
 export * from './storedDraftActions';
+export { editLectureCopy } from './startLesson';
 export { addLibraryScenarioToLesson, addSceneToLesson } from './addScenes';
 
 export const EDITOR_ACTIONS = {
-  turn: toggleLessonEditor,
+  toggle: toggleLessonEditor,
+  fromRun: turnRunIntoLesson,
   add: addCurrentRunToLesson,
   homework: openHomeworkEditor,
 };
@@ -181,7 +185,7 @@ function EditorFooter({ onExport, onEdit }: FooterProps): ReactNode {
         </Button>
       ) : (
         <Button
-          variant={isEmpty ? 'primary' : 'outlined'}
+          variant={isEmpty && isHomework ? 'primary' : 'outlined'}
           icon={Plus}
           {...(!isHomework && {
             tip: t('writing.addTip'),

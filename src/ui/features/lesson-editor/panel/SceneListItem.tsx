@@ -1,13 +1,22 @@
 /** One scene in the editor's list: its number and title, and its form when expanded. */
-import { ChevronDown, ChevronRight, CornerDownRight, GripVertical, Shuffle } from 'lucide-react';
+import {
+  ChevronDown,
+  ChevronRight,
+  CornerDownRight,
+  Flag,
+  GripVertical,
+  Shuffle,
+} from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { Button } from '../../../components/Button';
+import { useApp } from '../../../state/context/appContext';
+import { chooseScene } from '../scene-form/openSceneOnStage';
 import type { DraftCheck } from '../drafts/checkDraft';
 import { ProblemList } from '../../../components/ProblemList';
 import { getQuestionNumber, listPool, retitleScene, sumPoints } from '../drafts/sceneGroupEdits';
-import { draftStore } from '../drafts/draftStoreInstance';
+import { draftStore, updateDraftScene } from '../drafts/draftStoreInstance';
 import type { DraftScene } from '../drafts/lessonDraft';
 import { isQuestionComplete, sanitizeSingleLineText } from '../drafts/lessonDraft';
 import { AddAlternativeButton } from './AddAlternativeButton';
@@ -83,6 +92,7 @@ export function SceneListItem({ scene, number, isOpen, check, reorder, drop }: P
         )}
       </div>
       <SceneRelations scene={scene} />
+      <StopWarning scene={scene} isOpen={isOpen} />
       {/* An open template shows its problems next to what it varies. */}
       {!(isOpen && (scene.vary ?? scene.textOnly)) && (
         <ProblemList problems={check?.problems.filter((one) => one.key === key) ?? []} />
@@ -95,6 +105,28 @@ export function SceneListItem({ scene, number, isOpen, check, reorder, drop }: P
           <LessonSceneForm scene={scene} check={check} />
         ))}
     </li>
+  );
+}
+
+function StopWarning({ scene: { key, stop }, isOpen }: Pick<Props, 'scene' | 'isOpen'>): ReactNode {
+  const { t } = useEditorTexts();
+  if (stop === undefined) return null;
+  const keep = (): void => {
+    // The button is about to disappear.
+    document.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus();
+    updateDraftScene(key, { stop: undefined });
+  };
+  return (
+    <div className="callout stack stack--tight scene__warning">
+      <p>
+        <Flag size={14} aria-hidden /> {t(`writing.stop.${stop}`)} {isOpen && t('writing.stopHint')}
+      </p>
+      {isOpen && (
+        <Button variant="outlined" onPress={keep}>
+          {t('writing.keepStop')}
+        </Button>
+      )}
+    </div>
   );
 }
 
@@ -128,6 +160,7 @@ function CollapsedScene({
   name,
 }: Pick<Props, 'scene'> & { readonly name: string }): ReactNode {
   const { t } = useEditorTexts();
+  const app = useApp();
   const { key, ask, task } = scene;
   const isHomework = useStore(draftStore.store, ({ draft }) => draft.mode === 'homework');
   const exercise =
@@ -144,7 +177,7 @@ function CollapsedScene({
       type="button"
       className="bare-button scene__name"
       aria-expanded={false}
-      onClick={() => draftStore.openScene(key)}
+      onClick={() => void chooseScene(app, key)}
     >
       <span dir="auto" className="scene__title">
         {name}

@@ -17,17 +17,16 @@ import {
 } from '../drafts/captureRunAsScene';
 import type { DraftScene } from '../drafts/lessonDraft';
 import { generateRandomId } from '../../../lib/randomId';
-import { associateScenarioWithDraftScene } from '../scene-form/openSceneOnStage';
+import { markSceneAsShown, openSceneOnStage } from '../scene-form/openSceneOnStage';
+import { findStagedScene } from '../scene-form/stagedRun';
 import { draftStore, getLessonDisplayTitle } from '../drafts/draftStoreInstance';
 import {
   chooseSceneTimeRange,
   chooseSceneTimeRangeFromStart,
 } from '../drafts/chooseSceneTimeRange';
-import { exportPanelStore } from '../drafts/pickerStore';
 import { suggestSceneTitle } from '../drafts/suggestSceneTitle';
 import { closeProgramEditor } from '../../../state/actions/editorActions';
 import { openLessonEditorPanel } from './openLessonEditorPanel';
-import { getLessonStore } from '../../../state/stores/lessonStore';
 
 async function captureCurrentScene(app: App): Promise<LessonScene> {
   const other = getUnmodifiedLessonScene(app);
@@ -40,8 +39,10 @@ async function captureCurrentScene(app: App): Promise<LessonScene> {
   ];
   const { scenario: given, playhead, commands } = app.session;
   const from = playheadToSceneBoundary(playhead);
-  const beside = captureComparedScenarios(app);
-  const scenario = await captureSceneScenario(app);
+  const [compared, captured] = [captureComparedScenarios(app), await captureSceneScenario(app)];
+  // Scenes of one run are recognized by having exactly the same scenario.
+  const shown = app.router.shown.getState() === 'simulate' ? await findStagedScene() : undefined;
+  const { scenario, beside } = shown ?? { scenario: captured, beside: compared };
   const range = isWholeExercise(given)
     ? {}
     : isEntireRun
@@ -52,6 +53,7 @@ async function captureCurrentScene(app: App): Promise<LessonScene> {
     title,
     scenario,
     ...range,
+    ...getNarrationDefaults(),
     ...(about !== undefined && { notes: about }),
     ...(beside && { beside }),
     ...(show && { show }),
@@ -92,7 +94,8 @@ export function addLibraryScenarioToLesson({
     const range = isWholeExercise(run.value.scenario)
       ? {}
       : await chooseSceneTimeRange(id, run.value);
-    appendScene({ title, scenario: id, notes: watch, ...range, key: generateRandomId() });
+    const scene = { title, scenario: id, notes: watch, ...range, ...getNarrationDefaults() };
+    appendScene({ ...scene, key: generateRandomId() });
   });
 }
 
@@ -119,6 +122,10 @@ function detachScene({
 
 const isHomework = (): boolean => draftStore.store.getState().draft.mode === 'homework';
 
+/** A scene of homework is about to get a question, so only a lesson's scene starts as narration. */
+const getNarrationDefaults = (): Pick<LessonScene, 'givens'> =>
+  isHomework() ? {} : { givens: false };
+
 /** Homework asks about a whole exercise, wherever the playhead is. */
 const isWholeExercise = ({ timing }: Scenario): boolean => isHomework() && timing === 'textbook';
 
@@ -127,24 +134,24 @@ function appendScene(scene: DraftScene): void {
 }
 
 async function captureAndAppend(app: App): Promise<void> {
-  const { session, controls } = app;
-  const { scenario } = session;
+  const { controls, router } = app;
   const taken = captureCurrentScene(app);
   // Pause only after capturing the run, because the captured time range depends on whether the run
   // was playing.
   controls.pause();
   const scene: DraftScene = { ...(await taken), key: generateRandomId() };
-  associateScenarioWithDraftScene(scenario, scene.key);
   appendScene(scene);
   draftStore.openScene(scene.key);
-  exportPanelStore.setState({ isOpen: false });
+  // A comparison on Code does not come along to Simulate.
+  const staysBehind = router.shown.getState() === 'code';
   openLessonEditorPanel(app);
+  if (staysBehind) return openSceneOnStage(app, scene.key);
+  if (router.shown.getState() === 'simulate') return markSceneAsShown(app, scene.key);
   // While a lesson is playing, the editor is hidden, so show a notification to confirm that the
   // scene was added.
-  if (getLessonStore(app).getState().active === null) return;
   const { draft } = draftStore.store.getState();
   const values = { title: getLessonDisplayTitle(draft), count: draft.scenes.length };
-  const way = { key: 'writing.show', go: app.router.returnToSimulate };
+  const way = { key: 'writing.show', go: router.returnToSimulate };
   showNotice({ key: 'writing.added', values, tone: 'info', way });
 }
 

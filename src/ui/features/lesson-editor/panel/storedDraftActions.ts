@@ -17,17 +17,11 @@ import { buildExamLesson, buildPlayableLesson, buildPreviewLesson } from '../dra
 import { deleteStoredDraft, draftStore, getDraftProgressId } from '../drafts/draftStoreInstance';
 import { lessonToDraft, createHomeworkDraft } from '../drafts/lessonDraft';
 import { openSceneOnStage } from '../scene-form/openSceneOnStage';
-import { exportPanelStore } from '../drafts/pickerStore';
+import { exportPanelStore } from './exportPanelStore';
 import { previewStudentStore } from '../drafts/previewInstance';
 import { addReadyMadeQuestion } from '../drafts/sceneGroupEdits';
 import { readLessonFile } from '../../lesson/control/readLessonFile';
 import { openLessonEditorPanel } from './openLessonEditorPanel';
-
-function showEditor(app: App, showsExport: boolean): void {
-  exportPanelStore.setState({ isOpen: showsExport });
-  app.stores.view.setState({ panel: null });
-  openLessonEditorPanel(app);
-}
 
 type DraftAction = (app: App, id: string) => void | Promise<void>;
 
@@ -41,7 +35,8 @@ const editDraft =
   (showsExport: boolean): DraftAction =>
   (app, id) => {
     selectDraft(id);
-    showEditor(app, showsExport);
+    openLessonEditorPanel(app);
+    exportPanelStore.setState({ isOpen: showsExport });
   };
 
 /** The editor keeps its own draft, unless this one has problems for it to list. */
@@ -74,7 +69,7 @@ export const STORED_DRAFT_ACTIONS = {
 
 export function createDraft(app: App, kind: 'lesson' | 'homework'): void {
   draftStore.begin(kind === 'homework' ? createHomeworkDraft() : undefined);
-  showEditor(app, false);
+  openLessonEditorPanel(app);
 }
 
 /** Starts a homework with all questions of these practice topics. */
@@ -95,8 +90,8 @@ export async function createReadyMadeHomework(
       draft = addReadyMadeQuestion(generateRandomId(), topic, scene, sharedBy)(draft);
   }
   draftStore.begin(draft);
-  showEditor(app, false);
-  await openSceneOnStage(app, draft.scenes[0]!);
+  openLessonEditorPanel(app);
+  await openSceneOnStage(app, draft.scenes[0]!.key);
 }
 
 /** Shows the error page, and keeps the current draft, if the file cannot be read. */
@@ -107,5 +102,5 @@ export async function openDraftFile(app: App, file: File): Promise<void> {
   draftStore.begin(lessonToDraft(lesson));
   draftStore.markSavedAsFile();
   if (lesson.mode === 'homework') markOwnHomework(lesson);
-  showEditor(app, false);
+  openLessonEditorPanel(app);
 }

@@ -1,5 +1,4 @@
 /** Opens and closes the lesson editor panel. */
-import { seekSessionToPosition } from '../../../../lessons';
 import { markSuggestionDone } from '../../../state/stores/completedSuggestionsStore';
 import { showNotice } from '../../../state/stores/noticeStore';
 import type { App } from '../../../state/context/appContext';
@@ -7,31 +6,14 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { isEditingLesson, getLessonStore } from '../../../state/stores/lessonStore';
 import { isKeyWithheld } from '../../../state/stores/ownHomework';
 import { getDefaultLessonTitle } from '../drafts/buildLesson';
-import { createHomeworkDraft, lessonToDraft } from '../drafts/lessonDraft';
+import { createHomeworkDraft } from '../drafts/lessonDraft';
 import { draftStore, getDraftProgressId } from '../drafts/draftStoreInstance';
-import { exportPanelStore } from '../drafts/pickerStore';
-import { copyRun } from '../../../state/actions/replaceRun';
-import { getComparison, getPageApp } from '../../../state/context/currentMode';
+import { getPageApp } from '../../../state/context/currentMode';
 import { openLessonEditorPanel } from './openLessonEditorPanel';
+import { editCopy } from './startLesson';
 
 const isEditorShown = (app: App): boolean =>
   isEditingLesson(getLessonStore(app).getState()) && app.stores.view.getState().panel === null;
-
-/** The editor captures the run of Simulate, and the author wants the faults on screen in it. */
-function takeBranchToSimulate({ router }: App): void {
-  const { branch, simulate } = router.apps;
-  const comparison = getComparison(branch);
-  const runs = comparison?.sides.map(({ app: { session } }) => ({
-    scenario: session.toScenario(),
-    playhead: session.playhead,
-    hasNoDetection: false,
-  }));
-  copyRun(branch, simulate);
-  seekSessionToPosition(simulate.session, branch.session.playhead);
-  if (runs) comparison?.showBranch(simulate, runs);
-  router.show('simulate');
-  simulate.controls.changed('edited');
-}
 
 /** Opens or closes the lesson editor. Also closes any lesson that is playing. */
 export function toggleLessonEditor(app: App): void {
@@ -39,14 +21,10 @@ export function toggleLessonEditor(app: App): void {
   const isOpen = isEditorShown(app);
   markSuggestionDone('lesson');
   const { active } = getLessonStore(getPageApp(app)).getState();
-  if (active !== null) {
-    app.router.returnToSimulate();
-    if (!isKeyWithheld(active)) offerCopy(active);
-  } else if (app.stores.branch.getState() !== null) takeBranchToSimulate(app);
-  simulate.stores.view.setState({ panel: null });
-  exportPanelStore.setState({ isOpen: false });
+  if (active !== null && app.stores.branch.getState() === null) app.router.returnToSimulate();
   if (isOpen) getLessonStore(simulate).setState({ writing: false });
   else openLessonEditorPanel(app);
+  if (active !== null && !isKeyWithheld(active)) offerCopy(app, active);
 }
 
 /** Opens the editor with the homework that the author was working on, or else with a new one. */
@@ -64,10 +42,9 @@ export function openHomeworkEditor(app: App): void {
 }
 
 /** A user who opens the editor from a lesson may want to edit a copy of that lesson. */
-function offerCopy({ id, loaded, instance }: ActiveLesson): void {
+function offerCopy(app: App, { id, loaded, instance }: ActiveLesson): void {
   if (id === getDraftProgressId()) return;
   const { lesson } = instance?.template ?? loaded;
-  const { title } = lesson;
-  const way = { key: 'writing.copyIt', go: () => draftStore.begin(lessonToDraft(lesson)) };
-  showNotice({ key: 'writing.left', values: { title }, tone: 'info', way });
+  const way = { key: 'writing.copyIt', go: () => void editCopy(app, lesson) };
+  showNotice({ key: 'writing.left', values: { title: lesson.title }, tone: 'info', way });
 }

@@ -13,7 +13,7 @@ import { useApp } from '../../../state/context/appContext';
 import type { DraftCheck } from '../drafts/checkDraft';
 import type { DraftScene } from '../drafts/lessonDraft';
 import { LessonTextField } from './LessonTextField';
-import { isDraftSceneOnStage } from './openSceneOnStage';
+import { isSceneOnStage } from './stagedRun';
 import { formatCorrectAnswer, previewStudentStore, showInstance } from '../drafts/previewInstance';
 import { ProblemList } from '../../../components/ProblemList';
 import { useEditorTexts } from './useEditorTexts';
@@ -33,8 +33,7 @@ function useShownInstance(sceneKey: string, instance: SceneDryRun | null, choice
   const shownChoice = useRef('');
   const show = useEffectEvent(() => {
     // The base run stays open while the author edits a condition or the time range in it.
-    if (instance === null || (shownChoice.current === choice && isDraftSceneOnStage(app, sceneKey)))
-      return;
+    if (instance === null || (shownChoice.current === choice && isSceneOnStage(sceneKey))) return;
     shownChoice.current = choice;
     void showInstance(app, instance);
   });

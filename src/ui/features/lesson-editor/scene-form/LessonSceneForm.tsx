@@ -6,10 +6,13 @@ import { useStore } from 'zustand';
 import { listAnswerSpecs } from '../../../../lessons';
 import { MAX_LABEL_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../../scenario/limits';
 import { Button } from '../../../components/Button';
+import { Checkbox } from '../../../components/forms/Checkbox';
 import { generateRandomId } from '../../../lib/randomId';
+import { useApp } from '../../../state/context/appContext';
+import { chooseScene } from './openSceneOnStage';
 import type { DraftCheck } from '../drafts/checkDraft';
 import { usePreviewInstance } from '../drafts/previewInstance';
-import { isNarratedStep } from '../../../../lessons/sceneSteps';
+import { isNarratedStep, omitsGivens } from '../../../../lessons/sceneSteps';
 import { editDraftScene } from '../drafts/draftEdits';
 import { findOwnStart, getSceneRange, hasRules } from '../drafts/stepEdits';
 import { RulesField, StepControls } from './StepFields';
@@ -40,10 +43,12 @@ interface Props {
 }
 
 export function LessonSceneForm({ scene, check }: Props): ReactNode {
+  const app = useApp();
   const { t } = useEditorTexts();
   const draft = useStore(draftStore.store, (state) => state.draft);
   const { key, say = '', notes = '', ask, task, scenario, from, until } = scene;
   const [source = scene] = listRunGroup(draft, scene);
+  const at = draft.scenes.indexOf(scene);
   const isHomework = draft.mode === 'homework';
   const varies = source.vary !== undefined;
   const preview = useScenePreview(getSceneRange(draft, scene));
@@ -67,7 +72,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
         MAX_LABEL_CODE_POINTS,
       );
     draftStore.change(addPart(key, partKey, formatTitle));
-    draftStore.openScene(partKey);
+    void chooseScene(app, partKey);
   };
   const texts = (
     <>
@@ -78,12 +83,18 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
         onType={(text) => updateDraftScene(key, { say: text }, 'say')}
       />
       <PlaceholderPreview text={say} preview={preview} instance={played} />
-      {isPreviewReady(preview) &&
-        preview.scenario.timing === 'textbook' &&
-        !varies &&
-        !isNarratedStep(draft.scenes, draft.scenes.indexOf(scene)) && (
-          <GivensPreview scene={scene} preview={preview} />
-        )}
+      {isPreviewReady(preview) && preview.scenario.timing === 'textbook' && !varies && (
+        <>
+          {!ask && !task && !isNarratedStep(draft.scenes, at) && (
+            <Checkbox
+              label={t('writing.givens')}
+              checked={scene.givens !== false}
+              onChange={(isOn) => updateDraftScene(key, { givens: isOn ? undefined : false })}
+            />
+          )}
+          {!omitsGivens(draft.scenes, at) && <GivensPreview scene={scene} preview={preview} />}
+        </>
+      )}
       <LessonTextField
         label={t('writing.notes')}
         value={notes}
@@ -101,6 +112,21 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
   );
   return (
     <div className="stack stack--loose scene__form">
+      {scene.part !== undefined && (
+        <LessonTextField
+          singleLine
+          label={t('writing.section')}
+          value={scene.part}
+          maxLength={MAX_LABEL_CODE_POINTS}
+          onType={(text) =>
+            updateDraftScene(
+              key,
+              { part: sanitizeSingleLineText(text, MAX_LABEL_CODE_POINTS) },
+              'part',
+            )
+          }
+        />
+      )}
       {!isHomework && texts}
       {ask !== undefined && (
         <QuestionForm
@@ -113,6 +139,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
         />
       )}
       {task !== undefined && <LessonTaskForm scene={key} task={task} preview={preview} />}
+      {task !== undefined && <p className="note">{t('writing.attempt')}</p>}
       {ask === undefined && task === undefined && !hasRules(scene) && (
         <ExerciseSuggestions
           scene={key}

@@ -9,7 +9,7 @@ import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { GoalForm } from '../goals/GoalForm';
 import { computeRunUntil } from '../drafts/simulateScenePreview';
 import { getNewLeaderCondition } from '../drafts/suggestExercises';
-import { isDraftSceneOnStage } from './openSceneOnStage';
+import { isSceneOnStage } from './stagedRun';
 import { ShowSceneButton } from './OpenSceneRunButton';
 import type { ScenePreviewResult } from './useScenePreview';
 import { isPreviewReady } from './useScenePreview';
@@ -28,10 +28,10 @@ export function SceneGoalField({ scene, label, goal, preview, onChange }: Props)
   const app = useApp();
   const { t } = useEditorTexts();
   useSessionTick();
-  const isSceneOnStage = isDraftSceneOnStage(app, scene);
+  const isShown = isSceneOnStage(scene);
   const endUs = isPreviewReady(preview) ? (preview.until?.us ?? null) : null;
   useEffect(() => {
-    if (!isSceneOnStage || endUs === null) return undefined;
+    if (!isShown || endUs === null) return undefined;
     let isWanted = true;
     const { session, stores } = app;
     // Simulate ahead first, because the goal can only be evaluated on events that have been
@@ -42,9 +42,9 @@ export function SceneGoalField({ scene, label, goal, preview, onChange }: Props)
     return () => {
       isWanted = false;
     };
-  }, [app, isSceneOnStage, endUs]);
+  }, [app, isShown, endUs]);
   if (!isPreviewReady(preview)) return null;
-  if (isSceneOnStage) {
+  if (isShown) {
     return (
       <GoalForm
         label={label}

@@ -2,7 +2,8 @@
 import type { ReactNode } from 'react';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { Button } from '../../../components/Button';
-import { isDraftSceneOnStage, moveSceneBoundaryToPlayhead } from './openSceneOnStage';
+import { moveSceneBoundaryToPlayhead } from './openSceneOnStage';
+import { isSceneOnStage } from './stagedRun';
 import type { DraftScene } from '../drafts/lessonDraft';
 import { hasRules } from '../drafts/stepEdits';
 import type { ScenePreviewResult } from './useScenePreview';
@@ -28,9 +29,8 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
     );
   }
   const { from, until, missing } = preview;
-  const isSceneOnStage = isDraftSceneOnStage(app, scene.key);
   const { us } = app.session.playhead;
-  const notOnStageReason = isSceneOnStage ? null : t('writing.notOnStage');
+  const notOnStageReason = isSceneOnStage(scene.key) ? null : t('writing.notOnStage');
   // A scene without a question or a task may end where it starts, as a still picture.
   const leastUs = scene.ask || scene.task ? 1 : 0;
   const isTooLate = until !== null && !hasRules(scene) && until.us - us < leastUs;

@@ -13,7 +13,7 @@ import type { DraftScene } from '../drafts/lessonDraft';
 import { listRunGroup } from '../drafts/sceneGroupEdits';
 import { addStep, canBeContinued, findOwnStart } from '../drafts/stepEdits';
 import { LessonTextField } from './LessonTextField';
-import { openSceneOnStage } from './openSceneOnStage';
+import { chooseScene } from './openSceneOnStage';
 import { useEditorTexts } from './useEditorTexts';
 
 interface Props {
@@ -46,8 +46,7 @@ export function StepControls({ scene, endUs }: Props): ReactNode {
   const add = (us: number): void => {
     const key = generateRandomId();
     draftStore.change(addStep(scene.key, key, us / 1000));
-    draftStore.openScene(key);
-    void openSceneOnStage(app, draftStore.store.getState().draft.scenes[at + 1]!);
+    void chooseScene(app, key);
   };
   return (
     <>

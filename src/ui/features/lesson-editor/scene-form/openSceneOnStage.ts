@@ -1,74 +1,89 @@
-/**
- * Opens the scenes of a draft lesson in the cluster view, and sets their start and end times from
- * the playhead.
- */
+/** Shows the scenes of a draft in the cluster view, and sets their start and end from the playhead. */
 import type { SceneBoundary } from '../../../../lessons';
 import { loadSceneComparisonClusters } from '../../../../lessons';
-import type { Scenario } from '../../../../scenario/types';
+import { getSceneView, isNarratedStep } from '../../../../lessons/sceneSteps';
 import type { App } from '../../../state/context/appContext';
+import { getComparison } from '../../../state/context/currentMode';
+import { advanceToTimeOf } from '../../../state/player/seekToStart';
+import { applyScenarioViewSettings } from '../../../state/stores/scenarioViewSettings';
+import { playheadToSceneBoundary } from '../drafts/captureRunAsScene';
+import { draftStore, updateDraftScene } from '../drafts/draftStoreInstance';
+import { listRunGroup } from '../drafts/sceneGroupEdits';
 import { simulateLessonScenePreview } from '../drafts/simulateScenePreview';
-import {
-  captureComparedScenarios,
-  playheadToSceneBoundary,
-  captureSceneScenario,
-} from '../drafts/captureRunAsScene';
-import type { DraftScene } from '../drafts/lessonDraft';
-import { getSceneView } from '../../../../lessons/sceneSteps';
-import { editDraftScene, findChain } from '../drafts/draftEdits';
 import { getSceneRange } from '../drafts/stepEdits';
-import { draftStore } from '../drafts/draftStoreInstance';
+import { findStagedScene, hasSameRun, saveStagedFaults, stageRun } from './stagedRun';
 
-/** Maps each scenario to the key of the draft lesson scene that it belongs to. */
-const sceneKeyByScenario = new WeakMap<Scenario, string>();
+let latestRequest = 0;
 
-export function associateScenarioWithDraftScene(scenario: Scenario, key: string): void {
-  sceneKeyByScenario.set(scenario, key);
+/** Declares that Simulate already shows the scene's run. */
+export function markSceneAsShown({ router }: App, key: string): void {
+  const { simulate } = router.apps;
+  stageRun(simulate, key, (other) => {
+    draftStore.openScene(other);
+    void openSceneOnStage(simulate, other);
+  });
 }
 
-/**
- * True if the open run belongs to the draft lesson scene with this key, even if the user has
- * modified the run.
- */
-export function isDraftSceneOnStage({ session }: App, key: string): boolean {
-  return sceneKeyByScenario.get(session.scenario) === key;
-}
-
-/** Opens a draft lesson scene's run in the cluster view, at the scene's start time. */
-export async function openSceneOnStage(app: App, scene: DraftScene): Promise<void> {
-  const range = getSceneRange(draftStore.store.getState().draft, scene);
+/** Shows what students see beside the scene's text: the end of a narrated step, and the start of any other scene. */
+export async function openSceneOnStage({ router }: App, key: string): Promise<void> {
+  const app = router.apps.simulate;
+  const request = ++latestRequest;
+  const shown = await findStagedScene();
+  const { scenes } = draftStore.store.getState().draft;
+  const at = scenes.findIndex((one) => one.key === key);
+  const scene = scenes[at];
+  if (scene === undefined) return;
+  const range = getSceneRange({ title: '', scenes }, scene);
   const [{ beside = [] } = scene] = range.continued;
   const view = getSceneView({ scene, continued: range.continued });
   const preview = await simulateLessonScenePreview(range);
+  // The scene's form says why it cannot be shown.
   if (!('run' in preview)) return;
-  const { scenario, from } = preview;
-  const shown = { ...scenario, ...(view && { view }) };
-  associateScenarioWithDraftScene(shown, scene.key);
-  const first = { scenario, algorithm: preview.run.algorithm };
+  const { scenario, run, from, until } = preview;
+  const position = (isNarratedStep(scenes, at) && until) || from;
+  const first = { scenario, algorithm: run.algorithm };
   const others = await loadSceneComparisonClusters(beside, first, 'beside', 'file');
-  await app.runAccess.openAtPosition(shown, from, 'push', others.ok ? others.value : []);
+  if (request !== latestRequest) return;
+  // Staying in the run keeps its undo history.
+  if (shown !== undefined && hasSameRun(scene, shown) && getComparison(app) === null) {
+    applyScenarioViewSettings(app.stores, view);
+    app.controls.seekEvent(position.event);
+    advanceToTimeOf(app.session, position);
+  } else {
+    const opened = await app.runAccess.openAtPosition(
+      { ...scenario, ...(view && { view }) },
+      position,
+      shown === undefined ? 'push' : 'keep',
+      others.ok ? others.value : [],
+    );
+    if (opened === null) return;
+  }
+  markSceneAsShown(app, key);
 }
 
-/**
- * Sets a lesson scene's start or end time to the playhead, and saves the commands that the user has
- * added to its run.
- */
+/** Expands a scene's form, and shows the scene. The form of a template shows a student's variant by itself. */
+export async function chooseScene(app: App, key: string): Promise<void> {
+  draftStore.openScene(key);
+  const { draft } = draftStore.store.getState();
+  const scene = draft.scenes.find((one) => one.key === key);
+  if (scene && !scene.textOnly && !listRunGroup(draft, scene)[0]?.vary)
+    await openSceneOnStage(app, key);
+}
+
+/** Setting the start also makes the faults of an attempt at the task part of the scene. */
 export async function moveSceneBoundaryToPlayhead(
   app: App,
   key: string,
   edge: 'from' | 'until',
 ): Promise<void> {
   const place: SceneBoundary = playheadToSceneBoundary(app.session.playhead) ?? { atMs: 0 };
-  const scenario = await captureSceneScenario(app);
+  await (edge === 'from' ? saveStagedFaults() : findStagedScene());
   const isStart = edge === 'from' && 'atMs' in place && place.atMs === 0;
-  const beside = captureComparedScenarios(app);
-  const move = editDraftScene(key, {
-    scenario,
+  updateDraftScene(key, {
     [edge]: isStart ? undefined : place,
+    stop: undefined,
     // The author has now chosen the end time, so removing the question must not restore the old
     // one.
     ...(edge === 'until' && { previousEnd: undefined }),
   });
-  draftStore.change((draft) =>
-    editDraftScene(findChain(draft, key)[0]?.key ?? key, { beside })(move(draft)),
-  );
 }

@@ -5,6 +5,19 @@ import { finishSceneDryRun } from '../../../../lessons/sceneDryRun';
 import { createSession } from '../../../../session/createSession';
 import { needsGivens } from './sceneDisplayRules';
 
+it('hides the givens of narration on request, but never those of a question or a task', async () => {
+  const scene = { scenario: 'bully/cs425', until: { atMs: 3 }, givens: false };
+  const scenes = [
+    { ...scene, title: 'Narration' },
+    { ...scene, title: 'Ask', ask: { text: 'Who?', answer: { type: 'node', of: 'leader' } } },
+    { ...scene, title: 'Task', task: { text: 'Crash one.', goal: { when: 'crashes' } } },
+  ];
+  const read = await readLesson({ v: 1, title: 'New', scenes }, 'link');
+  if (!read.ok) throw new Error(read.problems[0]?.problem);
+  const shown = scenes.map((_, at) => needsGivens({ loaded: read.value, instance: null, at }));
+  expect(shown).toEqual([false, true, true]);
+});
+
 it('states who starts in an exercise of a plain lesson, and adds nothing to other runs', async () => {
   const scenes = [
     { title: 'Exercise', scenario: 'bully/cs425', until: { atMs: 3 } },

@@ -1,6 +1,6 @@
 /** Decides how the open lesson scene is shown: as homework, as an exercise sheet, or with its run. */
 import type { LessonScene, LoadedLessonScene } from '../../../../lessons';
-import { findEarlierRules, isNarratedStep } from '../../../../lessons/sceneSteps';
+import { findEarlierRules, omitsGivens } from '../../../../lessons/sceneSteps';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 
 type Position = Pick<ActiveLesson, 'loaded' | 'instance' | 'at'>;
@@ -54,7 +54,7 @@ function isPaperExercise(active: Position): boolean {
 export const needsGivens = (active: Position): boolean =>
   !isTextOnly(active) &&
   (isExercise(active) || isPaperExercise(active)) &&
-  (!isNarratedStep(active.loaded.lesson.scenes, active.at) ||
+  (!omitsGivens(active.loaded.lesson.scenes, active.at) ||
     isVaryingScene(active) ||
     isRunWithheld(active));
 

@@ -4,6 +4,7 @@ import {
   ClipboardCheck,
   Ellipsis,
   FilePenLine,
+  NotebookPen,
   Package,
   Plus,
   Presentation,
@@ -81,6 +82,11 @@ function CreateItems(): ReactNode {
     withLessonEditor((editor) => editor.createDraft(app, kind));
   return (
     <>
+      <MenuItem
+        label={t('teach.fromRun')}
+        icon={NotebookPen}
+        onAction={() => app.modes.openLessonEditor(app, 'fromRun')}
+      />
       <MenuItem label={t('button.write')} icon={Presentation} onAction={create('lesson')} />
       <MenuItem label={t('button.homework')} icon={FilePenLine} onAction={create('homework')} />
       <MenuItem

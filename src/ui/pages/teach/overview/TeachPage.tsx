@@ -152,6 +152,12 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
         {t('teach.do.slides')}
       </Button>
       <CopyLinkButton {...material} title={title} />
+      <Button
+        aria-label={t('teach.of', { action: t('teach.copy'), title })}
+        onPress={() => withLessonEditor((editor) => editor.editLectureCopy(app, id))}
+      >
+        {t('teach.copy')}
+      </Button>
     </PlanCard>
   );
 }

@@ -1,0 +1,214 @@
+/**
+ * Moves the starts and ends of scenes to an edited version of their run. A boundary is found again as a
+ * comment is: by its step, counted from the fault before it.
+ */
+import type { Command } from '../../../../engine/protocol';
+import type { SceneBoundary } from '../../../../lessons';
+import { startSceneDryRun } from '../../../../lessons';
+import { CONDITION_SEARCH_LIMIT_MS } from '../../../../lessons/limits';
+import { anchorComment } from '../../../../comments/anchorComment';
+import { findWholeStep, getPlacedComments } from '../../../../comments/placeComments';
+import { findStepAt } from '../../../../narration/steps/stepList';
+import { msToUs } from '../../../../scenario/buildRunSpec';
+import { withFixedKey } from '../../../../scenario/commandKey';
+import { createSession } from '../../../../session/createSession';
+import { createGoalWatcher } from '../../../../session/goals/goalEvaluation';
+import type { Goal } from '../../../../scenario/types';
+import type { CommandRecord, Playhead, Session } from '../../../../session/types';
+import { runInTimeSlices } from '../../../lib/timeSlicing';
+import type { DraftSceneChange } from './draftEdits';
+import type { DraftScene } from './lessonDraft';
+import { getPositionAfter, isPosition, RUN_START, toSceneBoundary } from './sceneBoundaries';
+import { createLessonSceneSession } from './simulateScenePreview';
+import { getSceneRange, hasRules } from './stepEdits';
+
+const SLICE_EVENTS = 1_000;
+
+interface Edit {
+  readonly before: Session;
+  readonly after: Session;
+  /** By the index of each earlier command, what it has become. */
+  readonly successors: ReadonlyMap<number, CommandRecord>;
+  /** The two runs are the same before this time. */
+  readonly forkUs: number;
+}
+
+interface Place {
+  readonly position: Playhead;
+  readonly stop?: DraftScene['stop'];
+}
+
+function describeAction({ command }: CommandRecord): string {
+  const { atMs: _atMs, after: _after, id: _id, origin: _origin, ...action } = command;
+  return JSON.stringify(Object.entries(action).sort(([a], [b]) => (a < b ? -1 : 1)));
+}
+
+const describeCommand = (record: CommandRecord): string =>
+  `${record.us} ${record.command.after ?? 0} ${describeAction(record)}`;
+
+/** Commands need no ID, so they are paired: the unchanged first, then the moved, and then those of one kind. */
+function compareRuns(before: Session, after: Session): Edit {
+  const successors = new Map<number, CommandRecord>();
+  const added = new Set(after.commands);
+  const pair = (describe: (record: CommandRecord) => string): void => {
+    for (const record of before.commands.filter(({ index }) => !successors.has(index))) {
+      const match = [...added].find((one) => describe(one) === describe(record));
+      if (match !== undefined && added.delete(match)) successors.set(record.index, match);
+    }
+  };
+  pair(describeCommand);
+  const changed = [...added, ...before.commands.filter(({ index }) => !successors.has(index))];
+  pair(describeAction);
+  pair(({ us, command }) => `${us} ${command.do}`);
+  pair(({ command }) => command.do);
+  return { before, after, successors, forkUs: Math.min(...changed.map(({ us }) => us)) };
+}
+
+/** Returns the first command after `position` that the edit has kept. */
+function findNextCommand(
+  { before, successors }: Edit,
+  position: Playhead,
+): CommandRecord | undefined {
+  return before.commands
+    .filter(
+      ({ index, outcome }) =>
+        successors.has(index) && (outcome?.event ?? Infinity) >= position.event,
+    )
+    .sort((a, b) => a.us - b.us)[0];
+}
+
+/** Finds the step of `event` in the edited run. */
+function findStep({ before, after, successors }: Edit, event: number): Place {
+  const { comments = [], commands = [] } = anchorComment(before, event, '') ?? {};
+  const [anchor] = comments;
+  if (anchor === undefined) return { position: RUN_START, stop: 'missing' };
+  const own =
+    before.commands[commands.findIndex(({ id }) => id !== undefined && id === anchor.after)];
+  const successor = own && successors.get(own.index);
+  const named: readonly Command[] = after.commands.map(({ command, index }) =>
+    index === successor?.index ? withFixedKey(command, index) : command,
+  );
+  const comment = { ...anchor, ...(own && { after: named[successor?.index ?? -1]?.id ?? '' }) };
+  const scenario = { ...after.scenario, commands: named, comments: [comment] };
+  const { state, until } = getPlacedComments(createSession(scenario, after.algorithm))[0]!;
+  const position = getPositionAfter(after, until);
+  if (state !== 'found') return { position, stop: state };
+  if (successor === undefined || anchor.when !== undefined) return { position };
+  const { effect } = after.commands[successor.index]!.outcome ?? {};
+  const isSame =
+    describeAction(own!) === describeAction(successor) && effect === own!.outcome?.effect;
+  return { position, ...(!isSame && { stop: 'changed' }) };
+}
+
+function getPositionAt(run: Session, us: number): Playhead {
+  run.seekUs(Math.min(us, msToUs(run.scenario.untilMs ?? Infinity)));
+  return run.playhead;
+}
+
+/** A place between two steps keeps its distance to the step before it, or to a nearer fault after it. */
+function findPlace(edit: Edit, { event, us }: Playhead): Place {
+  const { before, after, successors, forkUs } = edit;
+  const begun = findStepAt(before, event);
+  const step = begun && findWholeStep(before, begun.first);
+  const offsetUs = us - (step?.us ?? 0);
+  const next = findNextCommand(edit, { event, us });
+  const nextUs = next === undefined ? Infinity : successors.get(next.index)!.us;
+  if (next !== undefined && next.us > us && next.us - us < offsetUs)
+    return { position: getPositionAt(after, Math.max(0, nextUs - (next.us - us))) };
+  if (us < forkUs) return { position: { event, us } };
+  const place = step === null ? { position: RUN_START } : findStep(edit, step.first);
+  if (offsetUs <= 0 || place.stop === 'missing') return place;
+  const laterUs = Math.min(place.position.us + offsetUs, nextUs - 1);
+  return laterUs > place.position.us
+    ? { ...place, position: getPositionAt(after, laterUs) }
+    : place;
+}
+
+async function findGoal(
+  run: Session,
+  goal: Goal,
+  from: Playhead,
+  lastUs: number,
+): Promise<Playhead | null> {
+  const watch = createGoalWatcher(goal, from);
+  const find = (): Playhead | null => watch.metBy(run, run.frontier);
+  await runInTimeSlices(() => find() !== null || run.computeTo(lastUs, SLICE_EVENTS));
+  const found = find();
+  return found !== null && found.us <= lastUs ? found : null;
+}
+
+/** An author's condition stays while it is met before the fault that used to follow it. */
+async function carryBoundary(
+  edit: Edit,
+  boundary: SceneBoundary,
+  former: Playhead | null,
+  from: Playhead,
+): Promise<Place & { readonly boundary: SceneBoundary }> {
+  const { after, successors } = edit;
+  if (!('atMs' in boundary) && !isPosition(boundary)) {
+    const next = former && findNextCommand(edit, former);
+    const lastUs = next
+      ? successors.get(next.index)!.us
+      : from.us + msToUs(CONDITION_SEARCH_LIMIT_MS);
+    const position = await findGoal(after, boundary, from, lastUs);
+    if (position !== null) return { position, boundary };
+  }
+  if (former === null) return { position: from, boundary };
+  const found = findPlace(edit, former);
+  // A similar step does not count if the previous scene has already shown it.
+  const firstEvent = from.event + (found.stop === 'changed' ? 1 : 0);
+  const isEarly = found.position.event < firstEvent || found.position.us < from.us;
+  const position = isEarly ? from : found.position;
+  const stop = isEarly || !isPosition(boundary) ? 'missing' : found.stop;
+  return { position, stop, boundary: toSceneBoundary(after, from, position) };
+}
+
+/**
+ * Returns, by key, the changes with which `scenes` play `scenario`. They must all have the same run, and
+ * include the scenes that they continue.
+ */
+export async function carryScenes(
+  scenes: readonly DraftScene[],
+  scenario: DraftScene['scenario'],
+): Promise<ReadonlyMap<string, DraftSceneChange>> {
+  const [before, after] = [await loadRun(scenes[0]!.scenario), await loadRun(scenario)];
+  const edit = compareRuns(before, after);
+  const changes = new Map<string, DraftSceneChange>();
+  let position = RUN_START;
+  for (const scene of scenes) {
+    const { continued, ...range } = getSceneRange({ title: '', scenes }, scene);
+    const { algorithm } = before;
+    const former = startSceneDryRun(
+      { scene: range, continued, scenario: before.scenario, algorithm },
+      before,
+    );
+    await runInTimeSlices(() => former.advance());
+    const start = scene.from && (await carryBoundary(edit, scene.from, former.from, RUN_START));
+    const from = start?.position ?? (scene.continues ? position : RUN_START);
+    const lengthUs = (former.until?.us ?? 0) - (former.from?.us ?? 0);
+    const keepLength = (): Playhead => getPositionAt(after, from.us + lengthUs);
+    let end =
+      scene.until && !hasRules(scene)
+        ? await carryBoundary(edit, scene.until, former.until, from)
+        : undefined;
+    // A question or a task needs some of the run, even if its end is gone.
+    if (end?.stop === 'missing' && (scene.ask || scene.task)) {
+      const later = keepLength();
+      end = { position: later, stop: 'missing', boundary: toSceneBoundary(after, from, later) };
+    }
+    position = end?.position ?? keepLength();
+    changes.set(scene.key, {
+      scenario,
+      from: start?.boundary,
+      until: end?.boundary ?? scene.until,
+      stop: end?.stop ?? start?.stop ?? scene.stop,
+    });
+  }
+  return changes;
+}
+
+async function loadRun(scenario: DraftScene['scenario']): Promise<Session> {
+  const run = await createLessonSceneSession(scenario);
+  if (!run.ok) throw new Error(run.problems[0]?.problem);
+  return run.value;
+}

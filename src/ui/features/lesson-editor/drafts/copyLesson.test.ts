@@ -1,0 +1,43 @@
+/**
+ * Tests that an edited copy of each ready lecture plays as the lecture does.
+ *
+ * @module-tag full
+ */
+import { expect, it } from 'vitest';
+import type { LoadedLesson } from '../../../../lessons';
+import { finishSceneDryRun, instantiateLesson } from '../../../../lessons';
+import { LECTURES, loadLectureScenes } from '../../../../lessons/lectures';
+import { buildPreviewLesson } from './buildLesson';
+import { copyLesson } from './copyLesson';
+import { editDraftScene } from './draftEdits';
+import { parseLessonDraft, serializeLessonDraft } from './lessonDraft';
+
+/** A scene's title may have got a number, so an answer's link is compared by the place to which it leads. */
+async function play(template: LoadedLesson): Promise<readonly object[]> {
+  const drawn = await instantiateLesson(template, '7');
+  if (!drawn.ok) throw new Error(drawn.problems[0]?.problem);
+  const titles = drawn.value.scenes.map(({ scene }) => scene.title);
+  return drawn.value.scenes.map((loaded) => {
+    const { from, until, options } = finishSceneDryRun(loaded);
+    const { title, ask, ...scene } = loaded.scene;
+    const answers = ask?.options?.map((one) => ({ ...one, see: titles.indexOf(one.see ?? '') }));
+    return {
+      scene: { ...scene, title: title.replace(/ \(\d\)$/, ''), ask: { ...ask, options: answers } },
+      runs: [loaded, ...(loaded.beside ?? [])].map(({ scenario }) => scenario),
+      played: { from, until, options },
+    };
+  });
+}
+
+it.each(LECTURES)('a stored and edited copy of "$title" plays the same', async (lecture) => {
+  const original = await loadLectureScenes(lecture);
+  const stored = parseLessonDraft(serializeLessonDraft(copyLesson(original.lesson, 'Mine')))!;
+  const built = await buildPreviewLesson(
+    editDraftScene(stored.scenes[0]!.key, { say: 'Welcome.' })(stored),
+  );
+  if (!built.ok) throw new Error(JSON.stringify(built.problems));
+  const [first, ...others] = (await play(original)) as { scene: object }[];
+  const edited = { ...first, scene: { ...first!.scene, say: 'Welcome.' } };
+  expect(await play(built.value)).toEqual([edited, ...others]);
+  expect(built.value.lesson.end).toBe(original.lesson.end);
+});
