@@ -25,6 +25,8 @@ function PrintSheet({ children }: { readonly children: ReactNode }): ReactNode {
     Object.assign(document.createElement('div'), { className: 'print-sheet slides-sheet' }),
   );
   useEffect(() => {
+    // The dialog would make the sheet inert, and a PDF would then have no links.
+    sheet.dataset['reactAriaTopLayer'] = '';
     // The style sheet hides what follows it.
     document.body.prepend(sheet);
     return () => sheet.remove();

@@ -10,7 +10,7 @@ import { faultActionTexts } from '../../../i18n/en/faultActions';
 import { slidesTexts } from '../../../i18n/en/slides';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { Button } from '../../components/Button';
-import { Checkbox } from '../../components/forms/Checkbox';
+import { Checkbox, Radio } from '../../components/forms/Checkbox';
 import { ProgressBar } from '../../components/ProgressBar';
 import { findReachWarning, useShareUrl } from '../../lib/shareUrl';
 import { useAsyncValue } from '../../lib/useAsyncValue';
@@ -21,6 +21,7 @@ import { ActionButton } from '../actions/ActionButton';
 import { ExportButton } from '../notices/ExportButton';
 import { LinkReach } from '../share/LinkReach';
 import { buildLessonDeck } from './buildLessonDeck';
+import type { SlideSelection } from './buildRunDeck';
 import { buildRunDeck } from './buildRunDeck';
 import { applyInclusions } from './deckBuilding';
 import type { SlideSource } from './findSlideSource';
@@ -54,6 +55,9 @@ function SlidesForm({ source }: { readonly source: SlideSource }): ReactNode {
   const { t } = useTranslation();
   const hasProgram = 'scenario' in source && source.scenario.program !== undefined;
   const [hasDiagram, setHasDiagram] = useState('lesson' in source || !needsWholeWidth(source));
+  const [selection, setSelection] = useState<SlideSelection>(
+    'scenario' in source && source.scenario.comments?.length ? 'stops' : 'steps',
+  );
   const [included, setIncluded] = useState({
     hasTitle: true,
     hasLinks: !hasProgram,
@@ -65,8 +69,8 @@ function SlidesForm({ source }: { readonly source: SlideSource }): ReactNode {
       (isWanted: () => boolean) =>
         'lesson' in source
           ? buildLessonDeck(source, { hasDiagram, isWanted })
-          : buildRunDeck(source, { hasDiagram, isWanted }),
-      [source, hasDiagram],
+          : buildRunDeck(source, selection, { hasDiagram, isWanted }),
+      [source, selection, hasDiagram],
     ),
   );
   const slides = useMemo(
@@ -84,7 +88,35 @@ function SlidesForm({ source }: { readonly source: SlideSource }): ReactNode {
   const status = deck === null ? t('slides.building') : slides[0] ? null : t('slides.none');
   return (
     <div className="slides">
+      <div className="slides__warnings" role="status">
+        {[...new Set(deck?.warnings)].map((warning) => (
+          <p key={warning} className="callout">
+            {warning}
+          </p>
+        ))}
+      </div>
+      {deck !== null && status === null ? (
+        <SlidePreview slides={slides} drawn={deck.slides} />
+      ) : (
+        <p className="slides__preview slides__status" role="status">
+          {status}
+        </p>
+      )}
       <div className="slides__options">
+        {'scenario' in source && (
+          <fieldset>
+            <legend>{t('slides.selection')}</legend>
+            {(['stops', 'steps'] as const).map((value) => (
+              <Radio
+                key={value}
+                name="slide-selection"
+                label={t(`slides.${value}`)}
+                checked={value === selection}
+                onChange={() => setSelection(value)}
+              />
+            ))}
+          </fieldset>
+        )}
         <fieldset>
           <legend>{t('slides.include')}</legend>
           {renderCheckbox('hasTitle')}
@@ -100,20 +132,6 @@ function SlidesForm({ source }: { readonly source: SlideSource }): ReactNode {
         {included.hasLinks && !isPublic && <LinkReach />}
         <SaveButtons deck={{ title: deck?.title ?? '', slides }} disabledReason={status} />
       </div>
-      <div className="slides__warnings" role="status">
-        {[...new Set(deck?.warnings)].map((warning) => (
-          <p key={warning} className="callout">
-            {warning}
-          </p>
-        ))}
-      </div>
-      {deck !== null && status === null ? (
-        <SlidePreview slides={slides} drawn={deck.slides} />
-      ) : (
-        <p className="slides__preview slides__status" role="status">
-          {status}
-        </p>
-      )}
     </div>
   );
 }

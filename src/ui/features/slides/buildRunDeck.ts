@@ -1,5 +1,6 @@
 /** Builds the slides of a run, in a session of their own. */
 import i18next from 'i18next';
+import { listStops } from '../../../comments/listStops';
 import type { Algorithm } from '../../../engine/protocol';
 import type { StageExportOptions } from '../../../export/clusterViewImage';
 import { createExportTextFormatter } from '../../../export/exportTextFormatter';
@@ -7,9 +8,12 @@ import { buildImageCaption } from '../../../export/imageCaption';
 import { toParagraphs } from '../../../export/slides/slideLayouts';
 import { drawStepPictures } from '../../../export/slides/slidePictures';
 import type { Deck, DeckSlide } from '../../../export/slides/slideTypes';
+import { findStepOfLastEvent } from '../../../narration/captions/currentCaption';
 import { explainLeadershipStatus } from '../../../narration/cluster-status/explainLeadershipStatus';
+import { getStartEvent, hasRounds } from '../../../narration/rounds/rounds';
+import { formatStepTime } from '../../../narration/steps/rowLabels';
 import { describeRow, formatRow } from '../../../narration/steps/rowText';
-import { findStepAt, iterateStepsAfter } from '../../../narration/steps/stepList';
+import { iterateStepsAfter } from '../../../narration/steps/stepList';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import { getDetectionUs } from '../../../session/detectionTime';
@@ -25,6 +29,9 @@ export interface RunSource {
   readonly algorithm: Algorithm;
   readonly stage: StageExportOptions;
 }
+
+/** `stops` are the faults and the commented steps. */
+export type SlideSelection = 'stops' | 'steps';
 
 const MAX_STEP_SLIDES = 100;
 const MAX_NAMED_NODES = 9;
@@ -67,28 +74,43 @@ function describeSetup({ scenario, world: { candidates } }: Session): string {
       });
 }
 
+function describeStep(run: Session): string {
+  const { event } = run.playhead;
+  if (event <= getStartEvent(run) && run.playhead.us === 0) return i18next.t('slides.start');
+  // A comment can be at a routine event.
+  const step = findStepOfLastEvent(run) ?? findStepOfLastEvent(run, { everyEvent: true })!;
+  const row = formatRow(describeRow(run, step)).replaceAll('; Node', '; node');
+  return hasRounds(run) ? `${formatStepTime(run, step)}: ${row}` : row;
+}
+
 export async function buildRunDeck(
   { scenario, algorithm, stage }: RunSource,
+  selection: SlideSelection,
   { hasDiagram, isWanted }: DeckOptions,
 ): Promise<Deck> {
   const { t } = i18next;
-  const run = createSession(scenario, algorithm);
+  const { stops, warnings: commentWarnings } = listStops(createSession(scenario, algorithm));
+  const warnings = [...commentWarnings];
+  // Without comments, each step has its caption, which describes the picture.
+  const { comments, ...plain } = scenario;
+  const run = createSession(plain, algorithm);
   const formatter = createExportTextFormatter(run);
   const title = scenario.name ?? getAlgorithmName(scenario);
-  const warnings: string[] = [];
-  const ends = await listStepEnds(run, isWanted);
+  const steps = selection === 'steps' ? await listStepEnds(run, isWanted) : [];
+  const ends = [...new Set([...steps, ...stops.map(({ until }) => until)])].sort((a, b) => a - b);
   if (ends.length > MAX_STEP_SLIDES) warnings.push(t('slides.tooMany', { most: MAX_STEP_SLIDES }));
+  if (ends.length === 0 && selection === 'stops') warnings.push(t('slides.noStops'));
   const buildSlide = (until: number): DeckSlide => {
     run.seekEvent(until);
-    const step = findStepAt(run, until);
     const caption =
       buildImageCaption(run, formatter, null).text || formatter.say(explainLeadershipStatus(run));
-    const { fragment, warning } = createSlideLink([run]);
+    const say = stops.find((stop) => stop.until === until)?.say ?? caption;
+    const { fragment, warning } = createSlideLink([run], comments);
     if (warning !== undefined) warnings.push(warning);
     return {
       layout: 'Picture above text',
-      title: step === null ? t('slides.start') : formatRow(describeRow(run, step)),
-      body: toParagraphs(caption),
+      title: describeStep(run),
+      body: toParagraphs(say),
       pictures: drawStepPictures({ run, formatter, stage }, caption, hasDiagram),
       footer: title,
       link: fragment,

@@ -1,6 +1,7 @@
 /** Builds the share link of a slide, which opens its runs at their playheads. */
 import i18next from 'i18next';
 import { RECOMMENDED_MAX_LINK_LENGTH } from '../../../scenario/limits';
+import type { Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 import { encodeLinkForStudents } from '../../state/persistence/runLinkAndFileCodec';
 
@@ -10,14 +11,23 @@ export interface SlideLink {
   readonly warning?: string;
 }
 
-export function createSlideLink([first, ...others]: readonly Session[]): SlideLink {
+/** Adds `comments` to the first run, unless they make the link too long. */
+export function createSlideLink(
+  runs: readonly Session[],
+  comments?: Scenario['comments'],
+): SlideLink {
   const { t } = i18next;
-  const beside = others.map((run) => run.toLink());
-  const content = { ...first!.toLink(), ...(beside.length > 0 && { beside }) };
-  const whole = encodeLinkForStudents(content);
-  if (!whole.ok) return { fragment: '', warning: t('slides.noLinks') };
-  const fragment = whole.value;
-  if (fragment.length <= RECOMMENDED_MAX_LINK_LENGTH) return { fragment };
+  const [first, ...beside] = runs.map((run) => run.toLink());
+  const encode = (scenario: Scenario): string => {
+    const link = encodeLinkForStudents({ ...first!, scenario, ...(beside[0] && { beside }) });
+    return link.ok ? link.value : '';
+  };
+  const fits = ({ length }: string): boolean => length > 0 && length <= RECOMMENDED_MAX_LINK_LENGTH;
+  const whole = encode({ ...first!.scenario, ...(comments && { comments }) });
+  if (fits(whole)) return { fragment: whole };
+  const { comments: _, ...plain } = first!.scenario;
+  const fragment = encode(plain);
+  if (fits(fragment)) return { fragment, warning: t('slides.linksWithoutComments') };
   const most = RECOMMENDED_MAX_LINK_LENGTH.toLocaleString('en');
-  return { fragment, warning: t('slides.longLinks', { most }) };
+  return { fragment, warning: fragment ? t('slides.longLinks', { most }) : t('slides.noLinks') };
 }

@@ -16,6 +16,7 @@ import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import { buildLessonDeck } from './buildLessonDeck';
+import type { SlideSelection } from './buildRunDeck';
 import { buildRunDeck } from './buildRunDeck';
 import type { Inclusions } from './deckBuilding';
 import { applyInclusions, createTitleSlide } from './deckBuilding';
@@ -42,10 +43,14 @@ const DEMO: Scenario = {
   ],
 };
 
-async function buildDeck(scenario: Scenario, options = OPTIONS): Promise<Deck> {
+async function buildDeck(
+  scenario: Scenario,
+  selection: SlideSelection,
+  options = OPTIONS,
+): Promise<Deck> {
   const algorithm = (await loadAlgorithmWithProperties(scenario.algorithm))!;
   const stage = { messages: 'focus', positions: {} } as const;
-  return buildRunDeck({ scenario, algorithm, stage }, options);
+  return buildRunDeck({ scenario, algorithm, stage }, selection, options);
 }
 
 /** Saves the deck, and returns what each slide of the file contains. */
@@ -79,7 +84,7 @@ async function saveAndRead(deck: Deck, changes: Partial<Inclusions> = {}) {
 
 describe('the slides of a run', () => {
   it('has every step, with its caption, two described pictures and a link to that step', async () => {
-    const [cover, ...slides] = await saveAndRead(await buildDeck(DEMO));
+    const [cover, ...slides] = await saveAndRead(await buildDeck(DEMO, 'steps'));
     expect(cover).toMatchObject({
       title: 'Week 6',
       body: ['Bully with nodes 7, 12, 23, 42 and 99'],
@@ -97,6 +102,41 @@ describe('the slides of a run', () => {
     expect([run.playhead.us, run.hashAt()]).toEqual([500_000, at!.hash]);
   });
 
+  it('has each fault and comment, whose text stays text, and warns of a lost comment', async () => {
+    const say = '=1+1 <a:t>**&amp;</a:t> {{leader}} $& "';
+    const comments = [
+      { say: 'Node 99 leads.' },
+      { after: 'crash', when: 'seated', say },
+      { after: 'heal', when: 'crashes', say: 'Never.' },
+    ] as const;
+    const deck = await buildDeck({ ...DEMO, comments }, 'stops');
+    const slides = await saveAndRead(deck, { hasTitle: false });
+    expect(slides.map(({ title, body }) => [title, ...body])).toEqual([
+      [expect.stringMatching(/start/), 'Node 99 leads.'],
+      ['Node 99 crashes', 'Node 99, the leader, crashes.'],
+      [expect.stringContaining('42'), say],
+      [expect.stringMatching(/^Partition/), expect.stringContaining('partitioned')],
+      ['The network heals', expect.stringContaining('heals')],
+    ]);
+    expect(deck.warnings).toEqual([expect.stringContaining('“Never.” is left out')]);
+  });
+
+  it('keeps the comments in its links, up to 2,000 characters', async () => {
+    const readLink = async (count: number) => {
+      // Squares compress poorly.
+      const comments = Array.from({ length: count }, (_, one) => ({
+        say: Array.from({ length: 50 }, (_unused, at) => (1000 + 50 * one + at) ** 2).join(' '),
+      }));
+      const { slides, warnings } = await buildDeck({ ...DEMO, commands: [], comments }, 'stops');
+      const { document, at } = unwrap(decodeShareLink(slides[1]!.link));
+      return { comments: document['comments'], at, warnings };
+    };
+    const [short, long] = [await readLink(1), await readLink(12)];
+    expect(short).toMatchObject({ comments: { length: 1 }, warnings: [] });
+    const warnings = [slidesTexts['slides.linksWithoutComments']];
+    expect(long).toEqual({ comments: undefined, at: short.at, warnings });
+  });
+
   it('stops after 100 steps, and says so', async () => {
     const commands = Array.from({ length: 120 }, (_, at) => ({
       atMs: 100 + at,
@@ -104,9 +144,20 @@ describe('the slides of a run', () => {
       node: 'n1',
     }));
     const scenario = { v: 2, algorithm: 'bully', nodes: 2, commands } as const;
-    const { slides, warnings } = await buildDeck(scenario, { ...OPTIONS, hasDiagram: false });
+    const { slides, warnings } = await buildDeck(scenario, 'steps', {
+      ...OPTIONS,
+      hasDiagram: false,
+    });
     expect(slides).toHaveLength(101);
     expect(warnings).toEqual(['The slides end after the first 100 steps.']);
+  });
+
+  it('replaces the characters that XML forbids', async () => {
+    const text = 'a\u0007\uD800\uFFFF';
+    const slides = [createTitleSlide(text, toParagraphs(text), text)];
+    const [saved] = await saveAndRead({ title: text, slides, warnings: [] }, { hasNotes: true });
+    const safe = 'a\uFFFD\uFFFD\uFFFD';
+    expect(saved).toMatchObject({ title: safe, body: [safe], notes: safe });
   });
 
   it('shrinks a long text', () => {

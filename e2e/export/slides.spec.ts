@@ -1,0 +1,69 @@
+/** Tests the Slides dialog under the page's Content Security Policy. The unit tests check a deck's texts. */
+import { strFromU8, unzipSync } from 'fflate';
+import { createLessonLink } from '../../src/ui/app/testing/modeWalkMaterial';
+import { expectNoAxeViolations } from '../support/axeChecks';
+import { CommandPalettePage } from '../support/commandPalettePageObject';
+import { ConclavePage } from '../support/conclavePageObject';
+import { downloadFile } from '../support/fileTransfer';
+import { openRun, RAFT_FAILOVER } from '../support/openRun';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
+import { createShareLink } from '../support/runMomentShareLinks';
+
+test.use(PAUSED);
+
+test(
+  'a commented run is saved as PowerPoint, and printed with a page for each slide',
+  FULL,
+  async ({ page }) => {
+    const comments = [{ when: 'seated', say: 'One <b>leader</b> & no more.' }] as const;
+    await openRun(page, await createShareLink({ ...RAFT_FAILOVER, name: 'Week 6', comments }));
+    await page.getByRole('button', { name: 'Slides', exact: true }).click();
+    const dialog = page.getByRole('dialog', { name: 'Slides' });
+    await expect(dialog.getByRole('radio', { name: 'Each fault and comment' })).toBeChecked();
+    await expect(dialog.getByRole('heading', { name: '3 slides' })).toBeVisible();
+    await expect(dialog.getByRole('region', { name: 'Slide 2' })).toContainText(comments[0].say);
+    await expect(dialog).toContainText('Links open only on this computer.');
+    await expectNoAxeViolations(page, 'Slides');
+
+    const file = await downloadFile(dialog.getByRole('button', { name: 'Save as PowerPoint' }));
+    expect(file.name).toBe('week-6.pptx');
+    const parts = unzipSync(file.bytes);
+    expect(strFromU8(parts['ppt/slides/slide2.xml']!)).toContain(
+      'One &lt;b&gt;leader&lt;/b&gt; &amp;',
+    );
+    const widths = Object.entries(parts)
+      .filter(([name]) => name.endsWith('.png'))
+      .map(([, bytes]) => Buffer.from(bytes).readUInt32BE(16));
+    expect(widths).toEqual([1370, 1040, 1370, 1040]);
+
+    const pdf = (await page.pdf({ path: '/tmp/slides/e2e.pdf', preferCSSPageSize: true })).toString(
+      'latin1',
+    );
+    expect(pdf.match(/\/MediaBox \[0 0 960 540\]/g)).toHaveLength(3);
+    expect(pdf.match(/\/URI \(http/g)).toHaveLength(2);
+  },
+);
+
+test('an open lesson has slides, but homework has none', FULL, async ({ page }) => {
+  const ask = { text: 'Who wins?', answer: { type: 'node', of: 'leader' } } as const;
+  const scenes = [{ title: 'Bully', scenario: 'bully/tanenbaum', ask }];
+  const intro = { title: 'Intro', scenario: 'raft/split-vote', say: 'Watch first.' };
+  const conclave = new ConclavePage(page);
+  const dialog = page.getByRole('dialog', { name: 'Slides' });
+  await page.goto(createLessonLink({ v: 1, title: 'Quiz', scenes }));
+  await page.getByText('Who wins?').waitFor();
+  await new CommandPalettePage(conclave).run('Slides for PowerPoint or PDF');
+  await expect(dialog.getByRole('radio', { name: '3 Bully: the answer' })).toBeAttached();
+  await expect(dialog.getByRole('link')).toHaveAttribute('href', /#l=.*&scene=1$/);
+  await page.keyboard.press('Escape');
+
+  await page.goto(
+    createLessonLink({ v: 1, title: 'Graded', mode: 'homework', scenes: [intro, ...scenes] }),
+  );
+  await page.getByRole('textbox', { name: 'Student ID' }).fill('s1');
+  await page.keyboard.press('Enter');
+  await page.getByText(intro.say).waitFor();
+  await new CommandPalettePage(conclave).run('Slides for PowerPoint or PDF');
+  await expect(dialog).toContainText('Homework has no slides');
+  await expect(dialog.getByRole('button', { name: 'Save as PowerPoint' })).toHaveCount(0);
+});
