@@ -36,11 +36,12 @@ test(
       .map(([, bytes]) => Buffer.from(bytes).readUInt32BE(16));
     expect(widths).toEqual([1370, 1040, 1370, 1040]);
 
-    const pdf = (await page.pdf({ path: '/tmp/slides/e2e.pdf', preferCSSPageSize: true })).toString(
-      'latin1',
-    );
+    const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1');
     expect(pdf.match(/\/MediaBox \[0 0 960 540\]/g)).toHaveLength(3);
-    expect(pdf.match(/\/URI \(http/g)).toHaveLength(2);
+    const links = [...pdf.matchAll(/\/URI \((http.*?)\)/g)].map(([, url]) => url!);
+    expect(links).toHaveLength(2);
+    await page.goto(links[0]!);
+    await expect(page.getByText(comments[0].say).first()).toBeVisible();
   },
 );
 

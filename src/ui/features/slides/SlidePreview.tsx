@@ -25,13 +25,20 @@ function PrintSheet({ children }: { readonly children: ReactNode }): ReactNode {
     Object.assign(document.createElement('div'), { className: 'print-sheet slides-sheet' }),
   );
   useEffect(() => {
-    // The dialog would make the sheet inert, and a PDF would then have no links.
+    // Otherwise the dialog makes the sheet inert, which hides it from the readers of a tagged PDF.
     sheet.dataset['reactAriaTopLayer'] = '';
     // The style sheet hides what follows it.
     document.body.prepend(sheet);
     return () => sheet.remove();
   }, [sheet]);
   return createPortal(children, sheet);
+}
+
+/** Chromium takes a link to the page's own URL for a jump within the PDF, and drops it. An empty parameter keeps it. */
+function toPrintedLink(link: string): string {
+  const [page = ''] = window.location.href.split('#');
+  const separator = page.includes('?') ? '&' : '?';
+  return link.startsWith(`${page}#`) ? page + separator + link.slice(page.length) : link;
 }
 
 export async function printSlides(): Promise<void> {
@@ -80,7 +87,7 @@ export function SlidePreview({ slides, drawn }: Props): ReactNode {
       </div>
       <PrintSheet>
         {slides.map((slide, at) => (
-          <SlideView key={at} slide={slide} urls={urls} />
+          <SlideView key={at} slide={{ ...slide, link: toPrintedLink(slide.link) }} urls={urls} />
         ))}
       </PrintSheet>
     </>
