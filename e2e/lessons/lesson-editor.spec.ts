@@ -2,11 +2,49 @@
 import type { Lesson } from '../../src/lessons/types';
 import { decodeJsonFragment } from '../../src/scenario/links/urlFragmentCodec';
 import { ConclavePage } from '../support/conclavePageObject';
+import { FaultEditor } from '../support/faultsPageObject';
 import { clearFocus } from '../support/keyboardFocus';
 import { LessonEditorPage } from '../support/lessonEditorPageObject';
 import { LessonPage } from '../support/lessonPageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { downloadFile } from '../support/fileTransfer';
+import { createShareLink } from '../support/runMomentShareLinks';
+
+test('a run becomes a lesson, whose scenes follow an edit in Steps', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const [editor, faults] = [new LessonEditorPage(conclave), new FaultEditor(conclave)];
+  const link = await createShareLink({
+    v: 2,
+    algorithm: 'bully',
+    nodes: 5,
+    initial: { leader: 'n5' },
+    commands: [{ id: 'crash', atMs: 500, do: 'crash', node: 'n5' }],
+    comments: [{ after: 'crash', when: 'seated', say: 'A new leader.' }],
+  });
+  await conclave.open(link);
+  await editor.open();
+  await conclave.button('Turn into a lesson').click();
+  await expect(editor.scenes).toHaveCount(2);
+  await expect(editor.scenes.first()).toBeFocused();
+  await editor.editScene(2);
+  await expect(editor.studentText).toHaveValue('A new leader.');
+  await conclave.expectLeader('n4');
+
+  await editor.editFaults.click();
+  await faults.remove.click();
+  await conclave.button('Check').click();
+  await expect(editor.scenes.last()).toContainText('no longer happens');
+  await conclave.button('Undo lesson edit').click();
+  await expect(editor.panel).not.toContainText('no longer happens');
+  await editor.preview.click();
+  await expect(new LessonPage(conclave).panel).toContainText('1 of 2');
+
+  await page.getByRole('link', { name: 'Teach' }).click();
+  await conclave.button('Edit a copy: Rings and Bully').click();
+  await expect(editor.title).toHaveValue('Rings and Bully (copy)');
+  await editor.editScene(1);
+  await expect(editor.speakerNotes).not.toBeEmpty();
+});
 
 test(
   'a draft survives a closed tab, syncs between tabs and can be saved when storage is full',

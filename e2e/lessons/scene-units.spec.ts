@@ -15,6 +15,8 @@ test('a Raft scene keeps its milliseconds while an exercise is open', FULL, asyn
   await editor.addFromLibrary('raft split vote', 'Split vote Raft, intermediate');
   await conclave.closeDialog();
   await editor.editScene(1);
-  await expect(editor.panel).toContainText(/Ends at [\d.,]+ m?s/);
+  await expect(conclave.clock).toContainText('ms');
+  await conclave.undo.click();
   await expect(conclave.clock).toContainText('delay');
+  await expect(editor.panel).toContainText(/Ends at [\d.,]+ m?s/);
 });

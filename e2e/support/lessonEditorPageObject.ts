@@ -18,6 +18,7 @@ export class LessonEditorPage {
   readonly correctMarks: Locator;
   readonly error: Locator;
   readonly addScene: Locator;
+  readonly editFaults: Locator;
   readonly deleteScene: Locator;
   readonly setEnd: Locator;
   readonly preview: Locator;
@@ -38,6 +39,7 @@ export class LessonEditorPage {
     this.correctMarks = panel.getByText('correct', { exact: true });
     this.error = panel.getByRole('alert');
     this.addScene = panel.getByRole('button', { name: 'Add scene' });
+    this.editFaults = panel.getByRole('button', { name: 'Edit the faults of this run' });
     this.deleteScene = panel.getByRole('button', { name: 'Delete this scene' });
     this.setEnd = panel.getByRole('button', { name: 'Set end' });
     this.preview = panel.getByRole('button', { name: 'Preview' });

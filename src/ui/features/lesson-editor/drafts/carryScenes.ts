@@ -4,7 +4,7 @@
  */
 import type { Command } from '../../../../engine/protocol';
 import type { SceneBoundary } from '../../../../lessons';
-import { startSceneDryRun } from '../../../../lessons';
+import { evaluateAnswerOptions, startSceneDryRun } from '../../../../lessons';
 import { CONDITION_SEARCH_LIMIT_MS } from '../../../../lessons/limits';
 import { anchorComment } from '../../../../comments/anchorComment';
 import { findWholeStep, getPlacedComments } from '../../../../comments/placeComments';
@@ -36,6 +36,10 @@ interface Edit {
 interface Place {
   readonly position: Playhead;
   readonly stop?: DraftScene['stop'];
+}
+
+interface PlacedBoundary extends Place {
+  readonly boundary: SceneBoundary;
 }
 
 function describeAction({ command }: CommandRecord): string {
@@ -100,8 +104,10 @@ function findStep({ before, after, successors }: Edit, event: number): Place {
   return { position, ...(!isSame && { stop: 'changed' }) };
 }
 
+const getLimitUs = ({ scenario }: Session): number => msToUs(scenario.untilMs ?? Infinity);
+
 function getPositionAt(run: Session, us: number): Playhead {
-  run.seekUs(Math.min(us, msToUs(run.scenario.untilMs ?? Infinity)));
+  run.seekUs(Math.min(us, getLimitUs(run)));
   return run.playhead;
 }
 
@@ -143,7 +149,7 @@ async function carryBoundary(
   boundary: SceneBoundary,
   former: Playhead | null,
   from: Playhead,
-): Promise<Place & { readonly boundary: SceneBoundary }> {
+): Promise<PlacedBoundary> {
   const { after, successors } = edit;
   if (!('atMs' in boundary) && !isPosition(boundary)) {
     const next = former && findNextCommand(edit, former);
@@ -183,25 +189,39 @@ export async function carryScenes(
       before,
     );
     await runInTimeSlices(() => former.advance());
-    const start = scene.from && (await carryBoundary(edit, scene.from, former.from, RUN_START));
-    const from = start?.position ?? (scene.continues ? position : RUN_START);
     const lengthUs = (former.until?.us ?? 0) - (former.from?.us ?? 0);
-    const keepLength = (): Playhead => getPositionAt(after, from.us + lengthUs);
-    let end =
-      scene.until && !hasRules(scene)
-        ? await carryBoundary(edit, scene.until, former.until, from)
-        : undefined;
-    // A question or a task needs some of the run, even if its end is gone.
-    if (end?.stop === 'missing' && (scene.ask || scene.task)) {
-      const later = keepLength();
-      end = { position: later, stop: 'missing', boundary: toSceneBoundary(after, from, later) };
-    }
-    position = end?.position ?? keepLength();
+    const placeAt = (us: number, origin: Playhead): PlacedBoundary => {
+      const place = getPositionAt(after, Math.max(0, us));
+      return { position: place, stop: 'missing', boundary: toSceneBoundary(after, origin, place) };
+    };
+    // A question or a task needs some of the run, so it keeps its length if it would get none.
+    const needsTime = (scene.ask ?? scene.task) !== undefined;
+    let start = scene.from && (await carryBoundary(edit, scene.from, former.from, RUN_START));
+    if (needsTime && start && start.position.us >= getLimitUs(after))
+      start = placeAt(getLimitUs(after) - lengthUs, RUN_START);
+    const from = start?.position ?? (scene.continues ? position : RUN_START);
+    const until = hasRules(scene) ? undefined : scene.until;
+    let end = until && (await carryBoundary(edit, until, former.until, from));
+    if (
+      needsTime &&
+      end &&
+      (end.stop === 'missing' || (end.position.event === from.event && end.position.us === from.us))
+    )
+      end = placeAt(from.us + lengthUs, from);
+    position = end?.position ?? getPositionAt(after, from.us + lengthUs);
+    const listCorrect = (run: Session, first: Playhead | null, last: Playhead | null): string =>
+      scene.ask && first && last
+        ? evaluateAnswerOptions(run, scene.ask, first, last)
+            .map(({ met }) => met)
+            .join()
+        : '';
+    const hasOtherAnswer =
+      listCorrect(before, former.from, former.until) !== listCorrect(after, from, position);
     changes.set(scene.key, {
       scenario,
       from: start?.boundary,
       until: end?.boundary ?? scene.until,
-      stop: end?.stop ?? start?.stop ?? scene.stop,
+      stop: end?.stop ?? start?.stop ?? (hasOtherAnswer ? 'answer' : scene.stop),
     });
   }
   return changes;

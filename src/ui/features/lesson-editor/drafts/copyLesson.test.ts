@@ -12,7 +12,7 @@ import { copyLesson } from './copyLesson';
 import { editDraftScene } from './draftEdits';
 import { parseLessonDraft, serializeLessonDraft } from './lessonDraft';
 
-/** A scene's title may have got a number, so an answer's link is compared by the place to which it leads. */
+/** A scene's title may have got its section's name, so an answer's link is compared by the place to which it leads. */
 async function play(template: LoadedLesson): Promise<readonly object[]> {
   const drawn = await instantiateLesson(template, '7');
   if (!drawn.ok) throw new Error(drawn.problems[0]?.problem);
@@ -22,7 +22,7 @@ async function play(template: LoadedLesson): Promise<readonly object[]> {
     const { title, ask, ...scene } = loaded.scene;
     const answers = ask?.options?.map((one) => ({ ...one, see: titles.indexOf(one.see ?? '') }));
     return {
-      scene: { ...scene, title: title.replace(/ \(\d\)$/, ''), ask: { ...ask, options: answers } },
+      scene: { ...scene, title: title.split(' (')[0], ask: { ...ask, options: answers } },
       runs: [loaded, ...(loaded.beside ?? [])].map(({ scenario }) => scenario),
       played: { from, until, options },
     };

@@ -21,6 +21,8 @@ import {
   MAX_NOTES_CODE_POINTS,
 } from '../../../../scenario/limits';
 
+const STOP_CHANGES = ['changed', 'missing', 'answer'] as const;
+
 export interface DraftScene extends Omit<LessonScene, 'sameRunAs'> {
   /** Stable identity of the scene across edits. */
   readonly key: string;
@@ -33,8 +35,8 @@ export interface DraftScene extends Omit<LessonScene, 'sameRunAs'> {
   readonly sourceKey?: string;
   /** Identifies the ready-made question that this scene is a copy of. */
   readonly origin?: string;
-  /** Set when an edit of the run has taken away the step at which the scene stopped, until the author has checked it. */
-  readonly stop?: 'changed' | 'missing';
+  /** Says how an edit of the run has changed the scene's end or its answer, until the author has checked it. */
+  readonly stop?: (typeof STOP_CHANGES)[number];
 }
 
 export interface LessonDraft extends Omit<Lesson, 'v' | 'scenes'> {
@@ -287,12 +289,13 @@ export function parseLessonDraft(text: string): LessonDraft | null {
     const [end, sourceKey, origin, stop] = [previousEnds, sourceKeys, origins, stops].map((byKey) =>
       new Map<string, unknown>(Object.entries(byKey ?? {})).get(scene.key),
     );
+    const change = STOP_CHANGES.find((one) => one === stop);
     const source = draft.scenes.slice(0, at).find(({ key }) => key === sourceKey);
     return {
       ...addPreviousEnd(scene, end),
       ...(source && { sourceKey: source.key }),
       ...(typeof origin === 'string' && { origin }),
-      ...((stop === 'changed' || stop === 'missing') && { stop }),
+      ...(change && { stop: change }),
     };
   });
   return { ...draft, scenes };
