@@ -1,4 +1,4 @@
-/** Creates, resizes and prints lists of numbered nodes, whose number is both name and priority. */
+/** Creates and resizes lists of numbered nodes, whose number is both name and priority. */
 import { isNumericNodeId } from '../lib/numericNodeId';
 import { getCandidateIds, getCandidatePriorities } from './expandNodeList';
 import { MAX_DOCUMENT_INTEGER } from './limits';
@@ -37,15 +37,4 @@ export function resizeNumberedNodes(nodes: Nodes, count: number): Nodes {
   if (highest + added.length > MAX_DOCUMENT_INTEGER) return count;
   const isDescending = numbers.length > 1 && arePrioritiesSorted(nodes, -1);
   return createNumberedNodes(isDescending ? [...added.toReversed(), ...kept] : [...kept, ...added]);
-}
-
-function shortenNode(node: unknown): unknown {
-  if (typeof node !== 'object' || node === null || !('id' in node && 'priority' in node))
-    return node;
-  return Object.keys(node).length === 2 && node.id === String(node.priority) ? node.priority : node;
-}
-
-/** A `JSON.stringify` replacer that writes the numbered nodes of any scenario as plain numbers. */
-export function shortenNumberedNodes(key: string, value: unknown): unknown {
-  return key === 'nodes' && Array.isArray(value) ? value.map(shortenNode) : value;
 }

@@ -41,6 +41,7 @@ import type {
   LeadershipPeriod,
   RunAnnotations,
   RunEndInfo,
+  SavedAs,
   LeadershipClaim,
   Session,
   TraceView,
@@ -64,6 +65,7 @@ interface RunVersion {
   readonly playhead: Playhead;
   readonly frontierUs: Micros;
   readonly furthestPlayed: number;
+  readonly savedAs: SavedAs | null;
 }
 
 interface UndoEntry {
@@ -87,6 +89,7 @@ class SessionImpl implements Session {
   runId = 0;
   furthestPlayed = 0;
   dropped: readonly Command[] = [];
+  savedAs: SavedAs | null = null;
   private document!: Scenario;
   private module!: Algorithm;
   private spec!: RunSpec;
@@ -153,6 +156,9 @@ class SessionImpl implements Session {
 
   get scenario(): Scenario {
     return this.document;
+  }
+  get isOwnWork(): boolean {
+    return this.savedAs !== null || this.document.comments !== undefined;
   }
   get algorithm(): Algorithm {
     return this.spec.algorithm;
@@ -292,13 +298,14 @@ class SessionImpl implements Session {
     const before = this.version();
     const { kept, dropped: later } = splitCommandsAtEvent(this.commands, event);
     // A branch turns failure detection on before its first fault, so an earlier fault takes it along.
-    const dropped = later.filter(({ command }) => command.do !== 'detect');
-    const keepsDetection = dropped.length < later.length && action.do !== 'detect';
+    const faults = later.filter(({ command }) => command.do !== 'detect');
+    const [following, dropped] = this.isOwnWork ? [faults, []] : [[], faults];
+    const keepsDetection = faults.length < later.length && action.do !== 'detect';
     const actions: CommandAction[] = keepsDetection ? [{ do: 'detect' }, action] : [action];
     const after = kernel.us === us ? kernel.instantCount : 0;
     const added = actions.map((one, place) => createManualCommand(one, us, after + place));
     const hasMovedLimit = roomUs > 0 && this.moveLimit(us + roomUs);
-    this.fork(event, us, [...kept, ...added]);
+    this.fork(event, us, [...kept, ...added, ...following.map((one) => one.command)]);
     this.dropped = dropped.map((one) => one.command);
     const index = kept.length + added.length - 1;
     // Step forward until the user's command has been executed. Scripted commands at the same
@@ -358,6 +365,7 @@ class SessionImpl implements Session {
 
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void {
     const before = this.version();
+    this.savedAs = null;
     this.start(scenario, algorithm, scenario.commands ?? []);
     this.runId = this.revision;
     if (at !== undefined) this.seekEvent(at);
@@ -373,6 +381,7 @@ class SessionImpl implements Session {
       playhead: this.head,
       furthestPlayed: this.furthestPlayed,
       frontierUs: this.recorder.reachedUs,
+      savedAs: this.savedAs,
     };
   }
 
@@ -408,6 +417,7 @@ class SessionImpl implements Session {
 
   private goTo(version: RunVersion, forkEvent: number): void {
     this.runId = version.runId;
+    this.savedAs = version.savedAs;
     if (forkEvent < 0) this.start(version.scenario, version.algorithm, version.commands);
     else this.fork(forkEvent, this.timeAt(forkEvent), version.commands);
     // Limit the recomputation to keep undo fast. Later events are recomputed on demand.

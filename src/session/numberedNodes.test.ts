@@ -5,11 +5,7 @@ import { electsOnlyOnce } from '../lib/electsOnlyOnce';
 import { getCandidateIds } from '../scenario/expandNodeList';
 import type { LoadedScenario } from '../scenario/loadScenario';
 import { loadScenarioDocument, loadScenarioLink } from '../scenario/loadScenario';
-import {
-  createNumberedNodes,
-  resizeNumberedNodes,
-  shortenNumberedNodes,
-} from '../scenario/numberedNodes';
+import { createNumberedNodes, resizeNumberedNodes } from '../scenario/numberedNodes';
 import {
   findScenarioLibraryEntry,
   getAlgorithmLibraryEntries,
@@ -19,6 +15,7 @@ import { getCurrentVersions } from '../scenario/versions/simulatorVersions';
 import { createSession } from './createSession';
 import { buildRunSummary } from './runSummary';
 import type { Session } from './types';
+import { shortenNumberedNodes } from '../scenario/shortenNumberedNodes';
 
 const read = (document: object) =>
   loadScenarioDocument({ v: 2, algorithm: 'ring', ...document }, 'file');

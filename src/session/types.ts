@@ -91,6 +91,11 @@ export interface RunAnnotations {
   readonly dropsHighlight?: boolean;
 }
 
+/** Where the application saves a run. All versions of the run share this object, so they move together. */
+export interface SavedAs {
+  id: string;
+}
+
 /** A run that the user can play, seek and modify. All times are virtual. */
 export interface Session extends RunView {
   /**
@@ -102,6 +107,10 @@ export interface Session extends RunView {
   readonly furthestPlayed: number;
   /** Changes when another run is opened, but not when this one is edited. Undo restores it. */
   readonly runId: number;
+  /** Set by the application. `open` clears it, and undo restores it. */
+  savedAs: SavedAs | null;
+  /** True if the run is saved or has comments. No edit then drops a command. */
+  readonly isOwnWork: boolean;
   /** Replaces the run with a new scenario. Undo restores the previous run. */
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void;
   /**
@@ -127,8 +136,8 @@ export interface Session extends RunView {
   /** Moves the playhead to `us`, simulating further if needed, within the run limits. */
   seekUs(us: Micros): void;
   /**
-   * Executes a command at the playhead. Later manual commands are dropped, and scripted commands
-   * are kept. A time limit that leaves less than `roomUs` is moved, in the same undo step.
+   * Executes a command at the playhead. Later manual commands are dropped, unless the run `isOwnWork`.
+   * A time limit that leaves less than `roomUs` is moved, in the same undo step.
    */
   act(action: CommandAction, roomUs?: Micros): UserActionResult;
   /**

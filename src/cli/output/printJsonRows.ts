@@ -2,7 +2,7 @@
  * Prints batch reports as JSON with one line per row, so that reports of thousands of runs stay
  * readable and can be searched with grep.
  */
-import { shortenNumberedNodes } from '../../scenario/numberedNodes';
+import { shortenNumberedNodes } from '../../scenario/shortenNumberedNodes';
 import type { CliIo } from '../stdioAndFileAccess';
 
 /** Rows are serialized in chunks, because all of them could exceed the maximum string length. */

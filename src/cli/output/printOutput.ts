@@ -1,5 +1,5 @@
 /** Prints the result of a subcommand as JSON, as a readable summary, or both. */
-import { shortenNumberedNodes } from '../../scenario/numberedNodes';
+import { shortenNumberedNodes } from '../../scenario/shortenNumberedNodes';
 import type { CliArgs } from '../options/optionParsing';
 import type { CliIo } from '../stdioAndFileAccess';
 import { getTerminalOutputWidth, stripControlCharacters } from './terminalFormatting';

@@ -36,6 +36,8 @@ export const faultEditorTexts = {
   'faultEditor.field.put': 'Key, value',
   'faultEditor.field.get': 'Key',
 
+  'faultEditor.presenting':
+    'A saved scenario stays as it is while you present it. Use the fault buttons, or leave Present.',
   'faultEditor.notNumber': 'Enter a number, or a range such as 5 to 15.',
   'faultEditor.bad': 'Enter a time, such as 1500 ms or 1.5 s.',
   'faultEditor.below0': 'The run starts at 0 ms. Enter a later time.',

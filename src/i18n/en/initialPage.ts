@@ -29,6 +29,8 @@ export const initialPageTexts = {
   'title.nodesCount_other': '{{count}} nodes',
   'title.candidates_one': '{{count}} candidate',
   'title.candidates_other': '{{count}} candidates',
+  'title.name': 'Name this run',
+  'title.rename': 'Rename',
   'title.seed': 'Seed',
   'title.backToLesson': 'Back to lesson',
   'title.toolbar': 'Scenario and tools',

@@ -16,8 +16,6 @@ export const menuTexts = {
   'ids.order': 'In clockwise order.',
   'ids.highestWins': 'In clockwise order. The highest ID wins.',
   'ids.startWithLeader': 'Start with a leader',
-  'ids.lostCommands_one': '{{count}} action was removed with its node.',
-  'ids.lostCommands_other': '{{count}} actions were removed with their nodes.',
 
   'menus.run': 'This run',
   'menus.goTo': 'Go to',

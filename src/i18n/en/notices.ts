@@ -10,13 +10,6 @@ export const noticeTexts = {
     'You made a change earlier in the run, so {{count}} later action was undone.',
   'notice.forked_other':
     'You made a change earlier in the run, so {{count}} later actions were undone.',
-  'notice.leftScenario': 'You left the scenario “{{name}}”. Its description may no longer apply.',
-  'notice.reset.layout': 'Node names and IDs were reset to the defaults.',
-  'notice.reset.setup':
-    'The initial state, scripted commands and settings for individual nodes were not carried over.',
-  'notice.reset.both':
-    'Node names and IDs were reset. The initial state, scripted commands and settings for individual nodes were not carried over.',
-  'notice.fifo': 'This ring uses FIFO channels: messages arrive in order.',
   'notice.nothingCut': 'All network links are already up.',
   'message.none': 'No messages are in flight.',
   'notice.noLeader': 'There is no leader right now. Select a node first.',

@@ -24,6 +24,10 @@ export const settingsTexts = {
     'Not applied yet. These changes restart the comparison. Parameters apply to the first cluster, and the other settings to all.',
   'setup.intro.restart':
     'Not applied yet. These changes restart the run and discard your actions. Undo restores the previous run.',
+  'setup.intro.own':
+    'Not applied yet. These changes restart the run with the same faults. Undo restores the previous run.',
+  'setup.intro.another':
+    'Not applied yet. The faults do not apply with these changes, so they start another run and leave this scenario as it is.',
   'setup.intro.bare':
     'Not applied yet. These changes restart the run without the scenario’s faults, which no longer apply. Undo restores the previous run.',
   'setup.refused': 'Fix this first: {{what}}',

@@ -39,10 +39,12 @@ type SessionKey =
   | 'draft'
   | 'followedProgram'
   | 'leaving'
+  | 'leavingSavedId'
   | 'outdated'
   | 'presenting'
   | 'reloaded'
   | 'simulate'
+  | 'simulateSavedId'
   | 'unsavedDrafts'
   | `unsaved.${string}`;
 

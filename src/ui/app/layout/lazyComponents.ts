@@ -37,6 +37,8 @@ const loaders = {
   present: loadPresentationMode,
   lesson: () => import('./LessonDock'),
   writing: loadLessonEditor,
+  edit: () => import('../../features/menus/applyScenarioEdit'),
+  name: () => import('../../features/my-scenarios/ScenarioName'),
   quiz: loadQuiz,
   compare: loadComparisonPage,
   branch: () => import('../../features/branch/BranchBar'),
@@ -66,6 +68,8 @@ export const LazyLessonEditorDock = createLazyComponent(
 export const LazyComparisonPage = createLazyComponent(
   async () => (await loaders.compare()).ComparisonPage,
 );
+export const LazyNameField = createLazyComponent(async () => (await loaders.name()).NameField);
+export const LazySaveStatus = createLazyComponent(async () => (await loaders.name()).SaveStatus);
 export const LazyBranchBar = createLazyComponent(async () => (await loaders.branch()).BranchBar);
 export const LazyBugBanner = createLazyComponent(
   async () => (await loaders.bugBanner()).BugBannerWithActions,

@@ -232,7 +232,10 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     // It is tried only once, so that a link that fails does not block the page.
     departure = rest;
     if (!savedRun || showsSimulate()) return returnTo(resumeSimulate);
-    return navigate(parseRunRoute(savedRun), { showsCode: false });
+    return navigate(parseRunRoute(savedRun), {
+      showsCode: false,
+      savedId: readSessionStorage('simulateSavedId'),
+    });
   };
 
   /** A lesson offers to resume while it is left, whether for another page or for another lesson. */
@@ -258,7 +261,10 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     // A later version of the run in the URL, which was saved before a reload.
     const saved = takeUrlFragmentForReload(readPageUrl().hash);
     if (saved === null || namesPageOrMaterial(readRoute())) await open(loadUrl);
-    else await open(() => loadRunLink(simulate, parseRunRoute(saved), 'again'));
+    else
+      await open(() =>
+        loadRunLink(simulate, parseRunRoute(saved), 'again', readSessionStorage('leavingSavedId')),
+      );
     const wasPlaying = plays && pageStore.getState().index !== null;
     departure = { wasPlaying, savedRun: readSessionStorage('simulate') };
   };

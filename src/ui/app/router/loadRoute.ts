@@ -33,7 +33,7 @@ export async function loadRoute(
     case 'start':
       return loadScenario(app, DEFAULT_SCENARIO, 'firstLeader', { historyMode: 'keep' });
     case 'run':
-      return loadRunLink(app, route, 'keep');
+      return loadRunLink(app, route, 'keep', app.router.readEntry().savedId);
     case 'scenario': {
       const library = await import('../../state/catalog/openExampleScenario').catch(() => null);
       return library?.loadExampleScenarioById(app, route.id) ?? notifyLoadFailed;

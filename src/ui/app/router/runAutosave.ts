@@ -44,7 +44,9 @@ export function createRunAutosave(getApp: () => App, isAtShownUrl: () => boolean
       return;
     writeWork(app.runAccess.content(false), fragment, isChanged);
     // After a reload on another page, Simulate opens this.
-    if (getCurrentPage(app) === 'simulate') writeSessionStorage('simulate', fragment);
+    if (getCurrentPage(app) !== 'simulate') return;
+    writeSessionStorage('simulate', fragment);
+    writeSessionStorage('simulateSavedId', app.session.savedAs?.id ?? '');
   };
   const storePendingChange = (): void => {
     if (isChanged && isRunSaved()) storeWork(getApp().runAccess.getUrlFragmentSync());
@@ -73,10 +75,12 @@ export function createRunAutosave(getApp: () => App, isAtShownUrl: () => boolean
     const isPaused = !stores.player.getState().playing;
     const fragment = runAccess.getUrlFragmentSync(withPosition || isPaused, isNew);
     if (fragment === null) return;
+    const { savedAs } = app.session;
     const branch = stores.branch.getState();
     const { replacedRun } = stores.view.getState();
     const entry = {
       showsCode: mode.getState().kind === 'program',
+      ...(savedAs && { savedId: savedAs.id }),
       ...(branch && { branch }),
       ...(replacedRun && { replacedRun }),
     };
@@ -107,7 +111,9 @@ export function createRunAutosave(getApp: () => App, isAtShownUrl: () => boolean
       window.addEventListener('pagehide', () => {
         storePendingChange();
         const fragment = mayWriteUrl('replace') ? getApp().runAccess.getUrlFragmentSync() : null;
-        if (fragment !== null) saveUrlFragmentForReload(readPageUrl().hash, fragment);
+        if (fragment === null) return;
+        saveUrlFragmentForReload(readPageUrl().hash, fragment);
+        writeSessionStorage('leavingSavedId', getApp().session.savedAs?.id ?? '');
       });
     },
     edited: () => {

@@ -68,17 +68,8 @@ function createPageApp(
     // An action may finish after the user has gone to another page.
     address: { ...router.autosave, edited: () => void (isShown() && router.autosave.edited()) },
     edit: async (change) => {
-      const modules = await Promise.all([
-        import('../../state/player/editScenario'),
-        import('../../state/player/scenarioEditNotices'),
-      ]).catch(notifyLoadFailed);
-      if (modules === undefined) return;
-      const [{ editScenarioAndTopology }, { notifyOfScenarioEdit }] = modules;
-      const before = guide.getState().restoreLimit(session.toScenario());
-      const after = await editScenarioAndTopology(before, change);
-      const from = change.algorithm === undefined ? 'firstLeader' : 'start';
-      await runAccess.openScenario(after, from, { cause: 'revise' });
-      notifyOfScenarioEdit(before, after);
+      const module = await import('../../features/menus/applyScenarioEdit').catch(notifyLoadFailed);
+      await module?.applyScenarioEdit(app, change);
     },
     redirect: (command) => branchForCommand(app, command)?.[0]?.controls,
     getRoomUs: (command) => getRoomAfterCommand(app, command),

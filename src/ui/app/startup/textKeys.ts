@@ -31,12 +31,14 @@ export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
   typeof import('../../../i18n/en/teach/instructor').instructorTexts &
   typeof import('../../../i18n/en/learn/learn').learnTexts &
   typeof import('../../../i18n/en/legend').legendTexts &
+  typeof import('../../../i18n/en/scenarioEdit').scenarioEditTexts &
   typeof import('../../../i18n/en/scenarioDescription').scenarioDescriptionTexts &
   typeof import('../../../i18n/en/teach/lessonEditor').lessonEditorTexts &
   typeof import('../../../i18n/en/learn/lessonPlayer').lessonPlayerTexts &
   typeof import('../../../i18n/en/loadError').loadErrorTexts &
   typeof import('../../../i18n/en/logGrid').logGridTexts &
   typeof import('../../../i18n/en/menus').menuTexts &
+  typeof import('../../../i18n/en/simulate/myScenarios').myScenariosTexts &
   typeof import('../../../i18n/en/notices').noticeTexts &
   typeof import('../../../i18n/en/offline').offlineTexts &
   typeof import('../../../i18n/en/pendingEvents').pendingEventTexts &

@@ -9,6 +9,7 @@ import { encodeShareLink } from '../../../scenario/links/shareLink';
 import type { RunAnnotations } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';
+import { annotateRun } from '../../state/drafts/annotateRun';
 
 registerUiTranslations(commentTexts);
 
@@ -55,7 +56,7 @@ function findLinkWarning({ session }: App): string | null {
 
 function annotate(app: App, changes: RunAnnotations): void {
   const before = findLinkWarning(app);
-  app.controls.annotate(changes);
+  annotateRun(app, changes);
   const after = findLinkWarning(app);
   if (after !== null && after !== before) warn(after);
 }

@@ -17,6 +17,8 @@ import { areBugTwins } from '../../../scenario/bugSettings';
 
 export class CombinedSession implements Session {
   readonly first: Session;
+  readonly savedAs = null;
+  readonly isOwnWork = false;
 
   /** Moves every run's playhead to the time of the run that is furthest ahead. */
   constructor(readonly runs: readonly Session[]) {

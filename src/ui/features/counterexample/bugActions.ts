@@ -6,6 +6,7 @@ import type { App } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';
 import { launchComparison } from '../compare/comparisonLauncher';
 import { loadScenarioCode } from '../../state/persistence/openRuns';
+import { keepOwnWork } from '../../state/player/editScenario';
 
 /** A scenario's texts describe what happens in it, which changes with the bug. */
 function omitDescriptions(scenario: Scenario): Scenario {
@@ -20,7 +21,9 @@ export const getCorrectScenario = ({ session }: App): Scenario =>
 
 /** Restarts the run with the same seed and faults. A `bug` of null selects the correct algorithm. */
 export async function reopenWithBug(app: App, bug: BugDescription | null): Promise<void> {
-  const scenario = omitDescriptions(app.session.toScenario());
+  const before = app.session.toScenario();
+  const bare = omitDescriptions(before);
+  const scenario = app.session.isOwnWork ? keepOwnWork(before, bare) : bare;
   const opened = await app.runAccess.openScenario(
     bug === null ? switchBugOff(scenario) : switchBugOn(scenario, bug),
     'start',

@@ -1,4 +1,5 @@
 /** Decides which commands the user may edit, and applies an edit unless it would make the scenario invalid. */
+import i18next from 'i18next';
 import type { Command, Micros } from '../../../engine/protocol';
 import { msToUs } from '../../../scenario/buildRunSpec';
 import {
@@ -15,10 +16,13 @@ import type { App } from '../../state/context/appContext';
 /** The most events that are simulated at once to reach the last command. */
 const MAX_EVENTS_AHEAD = 100_000;
 
-/** The script of a lesson or a presentation stays as it is. */
-export function canEdit({ guide }: App, { origin }: Pick<Command, 'origin'>): boolean {
-  const { ownsRun, isProjected } = guide.getState();
-  return origin === 'hand' || !(ownsRun || isProjected);
+const isPresentingSaved = ({ guide, session }: App): boolean =>
+  guide.getState().isProjected && session.savedAs !== null;
+
+/** The script of a lesson or a presentation stays as it is, and so does a saved scenario that is presented. */
+export function canEdit(app: App, { origin }: Pick<Command, 'origin'>): boolean {
+  const { ownsRun, isProjected } = app.guide.getState();
+  return origin === 'hand' ? !isPresentingSaved(app) : !(ownsRun || isProjected);
 }
 
 export const listEditableCommands = (app: App): readonly CommandRecord[] =>
@@ -70,6 +74,7 @@ export function applyCommands(
   edited?: Command,
 ): string | null {
   const { session, stores, controls } = app;
+  if (isPresentingSaved(app)) return i18next.t('faultEditor.presenting');
   const commands = sortCommands(changed);
   const untilMs = moveLimit(app, commands);
   const scenario = { ...session.toScenario(), commands, ...(untilMs !== undefined && { untilMs }) };

@@ -5,33 +5,16 @@ import { useTranslation } from 'react-i18next';
 import { supportsInitialState } from '../../../scenario/editing/algorithmCompatibility';
 import { parseIds } from '../../../scenario/exercise/parseIds';
 import { getCandidateIds } from '../../../scenario/expandNodeList';
-import type { Problem, Scenario } from '../../../scenario/types';
+import type { Problem } from '../../../scenario/types';
 import { Button } from '../../components/Button';
 import { Checkbox } from '../../components/forms/Checkbox';
 import { TextField } from '../../components/forms/TextField';
 import { useApp } from '../../state/context/appContext';
-import type { App } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
-import { reportEndOfExercise } from '../../state/player/finishScenarioEdit';
-import { notifyScenarioTitleRemoved } from '../../state/player/scenarioEditNotices';
-import { showNotice } from '../../state/stores/noticeStore';
 import { CloseMenuAndRunContext } from './pageMenuItems';
 import { planNodeIds } from './planNodeIds';
-import type { NodeIdsPlan } from './planNodeIds';
+import { openNodeIdsPlan } from './applyScenarioEdit';
 import './nodesMenu.css';
-
-async function openPlan({ runAccess }: App, before: Scenario, plan: NodeIdsPlan): Promise<void> {
-  const { scenario, losesSetup, lostCommands: count } = plan;
-  const app = await runAccess.openScenario(scenario, 'firstLeader', { cause: 'revise' });
-  if (app === null) return;
-  notifyScenarioTitleRemoved(before);
-  if (before.timing !== undefined) await reportEndOfExercise(before, scenario);
-  else if (losesSetup || count > 0) {
-    const key = losesSetup ? 'notice.reset.setup' : 'ids.lostCommands';
-    const way = { key: 'notice.undo', go: () => app.controls.undo() };
-    showNotice({ key, values: { count }, tone: 'info', way });
-  }
-}
 
 export function NodeIdsForm(): ReactNode {
   const { t } = useTranslation();
@@ -51,9 +34,13 @@ export function NodeIdsForm(): ReactNode {
     const nodes = isTyped ? parseIds(text) : ({ ok: true, value: null } as const);
     const before = app.session.toScenario();
     const plan = nodes.ok
-      ? planNodeIds(before, algorithm, { nodes: nodes.value, startsWithLeader })
+      ? planNodeIds(before, algorithm, {
+          nodes: nodes.value,
+          startsWithLeader,
+          isOwnWork: app.session.isOwnWork,
+        })
       : nodes;
-    if (plan.ok) closeAndRun(() => void openPlan(app, before, plan.value));
+    if (plan.ok) closeAndRun(() => void openNodeIdsPlan(app, before, plan.value));
     else setProblem(plan.problems[0] ?? null);
   };
   const hint = t(algorithm.highestIdWins ? 'ids.highestWins' : 'ids.order');

@@ -1,8 +1,9 @@
 /** Works out the run that results from typing IDs in the nodes menu. */
-import type { Algorithm } from '../../../engine/protocol';
+import type { Algorithm, Command, NodeId } from '../../../engine/protocol';
 import { adaptTopology } from '../../../scenario/editing/adaptTopology';
 import { removeNode } from '../../../scenario/editing/removeNode';
 import { renameNodes } from '../../../scenario/editing/renameNodes';
+import { swapNodesInCommands } from '../../../scenario/editing/swapNodes';
 import type { RankedNode } from '../../../scenario/editing/renameNodes';
 import {
   getCandidateIds,
@@ -11,20 +12,45 @@ import {
 } from '../../../scenario/expandNodeList';
 import type { Result, Scenario } from '../../../scenario/types';
 import { validateScenario } from '../../../scenario/validation/validateScenario';
-import { editScenario } from '../../state/player/editScenario';
+import { editScenario, keepOwnWork } from '../../state/player/editScenario';
 
 export interface NodeIdsRequest {
   /** Null keeps the nodes. */
   readonly nodes: readonly RankedNode[] | null;
   readonly startsWithLeader: boolean;
+  /** Keeps the name and every command, or fails. */
+  readonly isOwnWork?: boolean;
 }
 
 export interface NodeIdsPlan {
   readonly scenario: Scenario;
-  /** True if the initial state and the commands did not fit the new nodes. */
+  /** True if the initial state did not fit the new nodes. */
   readonly losesSetup: boolean;
   /** How many commands are gone. */
   readonly lostCommands: number;
+  /** How many commands name other nodes instead of removed ones. */
+  readonly movedCommands: number;
+}
+
+const keepFirstNodes = (scenario: Scenario, count: number): Scenario =>
+  getCandidateIds(scenario.nodes)
+    .slice(count)
+    .reduce((rest, id) => removeNode(rest, id, true), scenario);
+
+/** A command that would go with its nodes gets the last remaining ones that it does not name yet. */
+function moveCommands(scenario: Scenario, count: number): readonly Command[] {
+  const ids = getCandidateIds(scenario.nodes);
+  const kept = ids.slice(0, count);
+  return (scenario.commands ?? []).map((command) => {
+    if (keepFirstNodes({ ...scenario, commands: [command] }, count).commands?.length)
+      return command;
+    const named = new Set<NodeId>();
+    swapNodesInCommands([command], (id) => (named.add(id), id));
+    const spare = kept.filter((id) => !named.has(id));
+    const removed = ids.slice(count).filter((id) => named.has(id));
+    const moves = new Map(removed.toReversed().map((id) => [id, spare.pop() ?? kept.at(-1)!]));
+    return swapNodesInCommands([command], (id) => moves.get(id) ?? id)[0]!;
+  });
 }
 
 /** Nodes are matched by position, so nodes are added and removed at the end. */
@@ -34,8 +60,7 @@ function replaceNodes(
   nodes: readonly RankedNode[],
 ): Scenario {
   const ids = getCandidateIds(scenario.nodes);
-  const fewer = ids.slice(nodes.length).reduce((rest, id) => removeNode(rest, id, true), scenario);
-  const renamed = renameNodes(fewer, nodes);
+  const renamed = renameNodes(keepFirstNodes(scenario, nodes.length), nodes);
   // The order is now the user's.
   const { placement: _placement, ...params } = renamed.params ?? {};
   const placed = { ...renamed, ...(renamed.params && { params }) };
@@ -56,23 +81,31 @@ function setInitialLeader(scenario: Scenario, algorithm: Algorithm, hasLeader: b
 export function planNodeIds(
   before: Scenario,
   algorithm: Algorithm,
-  { nodes, startsWithLeader }: NodeIdsRequest,
+  { nodes, startsWithLeader, isOwnWork = false }: NodeIdsRequest,
 ): Result<NodeIdsPlan> {
-  const { commands = [] } = before;
+  const { commands: given = [], timing } = before;
+  const count = getCandidateIds(before.nodes).length;
+  const keepsWork = isOwnWork && timing === undefined;
+  const commands = keepsWork ? moveCommands(before, nodes?.length ?? count) : given;
+  const movedCommands = commands.filter((one, at) => one !== given[at]).length;
+  const withWork = (edited: Scenario): Scenario =>
+    keepsWork ? keepOwnWork({ ...before, commands }, edited) : edited;
   const build = (base: Scenario, losesSetup: boolean): Result<NodeIdsPlan> => {
     const changed = nodes === null ? base : replaceNodes(base, algorithm, nodes);
     const scenario = setInitialLeader(changed, algorithm, startsWithLeader);
     const checked = validateScenario(scenario, algorithm, 'link');
     if (!checked.ok) return checked;
     const lostCommands = commands.length - (scenario.commands?.length ?? 0);
-    return { ok: true, value: { scenario: checked.value, losesSetup, lostCommands } };
+    return {
+      ok: true,
+      value: { scenario: checked.value, losesSetup, lostCommands, movedCommands },
+    };
   };
-  if (before.timing === undefined) {
+  if (timing === undefined) {
     const whole = { ...editScenario(before, {}), ...(commands.length > 0 && { commands }) };
-    const plan = build(whole, false);
+    const plan = build(withWork(whole), false);
     if (plan.ok) return plan;
   }
-  const count = getCandidateIds(before.nodes).length;
   const bare = editScenario(before, { nodes: count });
-  return build({ ...bare, nodes: omitNodeParams(before.nodes) }, true);
+  return build({ ...withWork(bare), nodes: omitNodeParams(before.nodes) }, true);
 }

@@ -147,13 +147,16 @@ function FormWithApplyButtons({
   const problem =
     refused ?? (firstError === null ? null : t('setup.refused', { what: firstError }));
   const time = times.instant(session.playhead.us);
-  const restart = dropsScript ? 'bare' : now.kind === 'comparison' ? 'compared' : 'restart';
+  const isCompared = now.kind === 'comparison';
+  const [keeping, dropping] =
+    !isCompared && session.isOwnWork ? ['own', 'another'] : ['restart', 'bare'];
+  const restart = dropsScript ? dropping : isCompared ? 'compared' : keeping;
   const intro = live !== null ? 'live' : restarted !== null ? restart : 'none';
   const reason = problem ?? (restarted === null ? t('setup.nothing') : null);
   const applyAndRestart = (): void => {
     if (reason !== null || restarted === null) return;
     closeDialogAndFocusCaption();
-    notifyScenarioTitleRemoved(session.scenario);
+    notifyScenarioTitleRemoved(session.scenario, restarted);
     if (now.kind === 'comparison') now.comparison.changeSetup(restarted);
     else void runAccess.openScenario(restarted, 'firstLeader', { cause: 'revise' });
   };

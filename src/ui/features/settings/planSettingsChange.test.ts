@@ -28,6 +28,7 @@ async function plan(
   scenario: Scenario,
   change: { readonly [name: string]: Json },
   variant?: string,
+  isOwnWork = false,
 ): Promise<SettingsChangePlan> {
   const algorithm = (await loadAlgorithm(scenario.algorithm))!;
   const session = createSession(scenario, algorithm, undefined, () => []);
@@ -44,10 +45,21 @@ async function plan(
     variant: wanted,
     workload: null,
     setup: null,
+    isOwnWork,
   });
 }
 
 describe('applying settings', () => {
+  it('keeps the name, comments and manual commands of the user’s own scenario', async () => {
+    const work = {
+      name: 'Demo',
+      comments: [{ after: 'crash', say: 'Down.' }],
+      commands: [{ id: 'crash', atMs: 900, do: 'crash', node: 'n1', origin: 'hand' }],
+    } as const;
+    const { restarted } = await plan({ ...RAFT, ...work }, { heartbeatMs: 30 }, undefined, true);
+    expect(restarted).toMatchObject({ ...work, params: { heartbeatMs: 30 } });
+  });
+
   it('numbers the nodes of a ring that is put in random order', async () => {
     const ring: Scenario = {
       v: 2,

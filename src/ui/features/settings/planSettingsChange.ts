@@ -18,7 +18,7 @@ import { validateScenario } from '../../../scenario/validation/validateScenario'
 import type { Problem, Scenario, WorkloadConfig } from '../../../scenario/types';
 import { fillWorkloadDefaults, addWorkloadToAlgorithm } from '../../../workloads/withWorkload';
 import type { RunInitialConditions } from '../../state/player/editScenario';
-import { editScenario } from '../../state/player/editScenario';
+import { editScenario, keepOwnWork } from '../../state/player/editScenario';
 import type { FormParamSpec, ParamValues } from './paramFormValues';
 import { getChangedParams, toScenarioParams } from './paramFormValues';
 
@@ -42,6 +42,8 @@ export interface RequestedSettings {
   readonly topology?: TopologyKind | undefined;
   /** The open run's bug. It is switched off if it does not apply to the new settings. */
   readonly bug?: BugDescription | undefined;
+  /** Keeps the scenario's name, comments and all commands. If they do not fit, the result is another run. */
+  readonly isOwnWork?: boolean;
 }
 
 type Problems = ReadonlyMap<string, Problem>;
@@ -118,7 +120,8 @@ function buildScenario(
   requested: RequestedSettings,
 ): UpdatedScenario {
   const { specs, after, variant, setup, workload, topology, bug } = requested;
-  const same = editScenario(scenario, setup === null ? {} : { setup });
+  const edited = editScenario(scenario, setup === null ? {} : { setup });
+  const same = requested.isOwnWork ? keepOwnWork(scenario, edited) : edited;
   const { params: _params, workload: _workload, ...rest } = same;
   const params = toScenarioParams(specs, after, variant, baseAlgorithm.variantNames);
   const configured: Scenario = {
@@ -141,7 +144,8 @@ function buildScenario(
   const isScript = ({ path }: Problem): boolean =>
     /^(commands|initial|nodes\[\d+\]\.params)\b/.test(path);
   if (checked.ok || !checked.problems.every(isScript)) return { next, unscripted: false };
-  const { commands: _commands, initial: _initial, ...bare } = next;
+  const { name: _name, notes: _notes, comments: _comments, ...untitled } = next;
+  const { commands: _commands, initial: _initial, ...bare } = untitled;
   return { next: { ...bare, nodes: omitNodeParams(bare.nodes) }, unscripted: true };
 }
 

@@ -3,6 +3,7 @@
  * the effect of applying them.
  */
 import { useCallback, useMemo, useState } from 'react';
+import { useStore } from 'zustand';
 import { getParamsForVariant } from '../../../scenario/library/algorithmCatalog';
 import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import { applyProgramPolicy } from '../../../scenario/programPolicy';
@@ -32,6 +33,7 @@ import type { SettingsFormSpec } from './timerSwitches';
 import { clearUngivenTimeouts, getSettingsFormSpec } from './timerSwitches';
 import { mapValues } from '../../../lib/collections/mapValues';
 import { useAsyncValue } from '../../lib/useAsyncValue';
+import { useComparison } from '../../state/context/currentMode';
 
 export type WorkloadOption = Pick<WorkloadRegistryEntry, 'name'> & { readonly of: Workload };
 
@@ -146,8 +148,11 @@ function applyEdits(
 
 export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const { baseAlgorithm } = options;
-  const { session } = useApp();
+  const { session, stores } = useApp();
   const { scenario } = session;
+  const isOwnWork = useComparison() === null && session.isOwnWork;
+  // A fault that is added while the form is open must be in the plan.
+  useStore(stores.player, () => session.revision);
   const before = useInitialFormState(options);
   const [edits, setEdits] = useState<Partial<SettingsFormState>>({});
   const state = applyEdits(before.state, edits, session.world.ids);
@@ -160,7 +165,8 @@ export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
   const chosen = of
     ? { of, values: paramDraftsToValues(of.params, workloadDrafts[of.id] ?? {}) }
     : null;
-  const plan = planSettingsChange(scenario, baseAlgorithm, {
+  const plan = planSettingsChange(isOwnWork ? session.toScenario() : scenario, baseAlgorithm, {
+    isOwnWork,
     before: before.values,
     after: values,
     specs: presentation.params,

@@ -1,7 +1,7 @@
 /** A decorative picture of a scenario or a lesson. It is added to the page once it scrolls into view. */
 import { ImageOff } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import type { SvgShape } from './drawThumbnail';
 import './thumbnail.css';
 
@@ -28,6 +28,12 @@ function fillSvgElement(element: SVGElement, [, attributes, ...children]: SvgSha
 }
 
 export function Thumbnail({ kind, id, at }: ThumbnailProps): ReactNode {
+  return (
+    <DrawnThumbnail load={useCallback(() => loadThumbnail({ kind, id, at }), [kind, id, at])} />
+  );
+}
+
+export function DrawnThumbnail({ load }: { readonly load: () => Promise<SvgShape> }): ReactNode {
   const svg = useRef<SVGSVGElement>(null);
   const [state, setState] = useState<'pending' | 'drawn' | 'failed'>('pending');
   useEffect(() => {
@@ -36,7 +42,7 @@ export function Thumbnail({ kind, id, at }: ThumbnailProps): ReactNode {
     const observer = new IntersectionObserver((entries) => {
       if (entries.at(-1)?.isIntersecting !== true) return;
       observer.disconnect();
-      loadThumbnail({ kind, id, at }).then(
+      load().then(
         (shape) => {
           fillSvgElement(element, shape);
           setState('drawn');
@@ -47,7 +53,7 @@ export function Thumbnail({ kind, id, at }: ThumbnailProps): ReactNode {
     });
     observer.observe(element);
     return () => observer.disconnect();
-  }, [kind, id, at]);
+  }, [load]);
   return (
     <span className="thumbnail" data-state={state} aria-hidden>
       {state === 'pending' && <span className="thumbnail__placeholder" />}

@@ -1,7 +1,7 @@
 /** Puts a run that is already loaded into an `App`. */
 import type { Algorithm } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
-import type { Session } from '../../../session/types';
+import type { SavedAs, Session } from '../../../session/types';
 import { seekToStart, skipStartupEvents } from '../player/seekToStart';
 import type { App } from '../context/appContext';
 import type { OpenCause } from '../modes/modeTransitions';
@@ -18,17 +18,23 @@ export const runFragments = new WeakMap<Session, string>();
 export interface Run {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
+  readonly savedAs?: SavedAs | null;
 }
 
 /** Does not notify the page. */
 export function replaceRun(app: App, run: Run, cause: OpenCause, at?: number): void {
   const { session, stores, mode } = app;
   const { scenario, algorithm } = run;
+  const isShown = app === getShownApp(app);
+  // A revision that drops the name is another run, and leaves the saved scenario as it is.
+  const isRevised = isShown && cause === 'revise' && scenario.name === session.scenario.name;
+  const { savedAs = isRevised ? session.savedAs : null } = run;
   // A layout carries over only from a run that the user sees.
-  if (app !== getShownApp(app)) resetModeState(stores, false);
+  if (!isShown) resetModeState(stores, false);
   if (cause === 'open') revertScenarioViewSettings(stores, session.scenario.view);
   mode.send({ type: 'openRun', scenario, cause });
   session.open(scenario, algorithm, at);
+  session.savedAs = savedAs;
   if (at === undefined) seekToStart(session);
   else skipStartupEvents(session);
   runFragments.delete(session);

@@ -15,6 +15,8 @@ export type Commit<T = unknown> = () => T;
 export interface HistoryEntry {
   /** A program's run has the same URL on Simulate and on Code. */
   readonly showsCode?: boolean;
+  /** The entry of My scenarios that the run continues. */
+  readonly savedId?: string | null;
   /** Set if the URL is that of a branch. */
   readonly branch?: Branch;
   readonly replacedRun?: ReplacedRun;

@@ -14,7 +14,7 @@ export interface DraftStorage {
    */
   set(id: string, text: string, isOnlyCopy: boolean): boolean;
   remove(id: string): void;
-  getUnsaved(id: string): string | null;
+  readonly getUnsaved: (id: string) => string | null;
   discardUnsaved(id: string): void;
   /** Includes the drafts that are only held as unsaved work. */
   ids(): readonly string[];
@@ -124,7 +124,7 @@ export function deleteDraft(storage: DraftStorage, id: string): void {
 type VersionComparison = 'same' | 'newer' | 'older' | 'apart' | 'gone';
 
 export function compareWithStoredVersion(
-  storage: DraftStorage,
+  storage: Pick<DraftStorage, 'get'>,
   { id, seen }: Pick<DraftHeader, 'id' | 'seen'>,
 ): VersionComparison {
   const text = storage.get(id);

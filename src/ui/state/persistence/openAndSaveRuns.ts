@@ -1,7 +1,7 @@
 /** Creates the `runAccess` of an `App`, which opens runs, and writes its own run to a link or a file. */
 import type { ShareLinkContent } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
-import { shortenNumberedNodes } from '../../../scenario/numberedNodes';
+import { shortenNumberedNodes } from '../../../scenario/shortenNumberedNodes';
 import { addVersionsToScenario } from '../../../scenario/versions/simulatorVersions';
 import { downloadText } from '../../lib/download';
 import { runExportAndReportErrors } from '../actions/runExportAndReportErrors';

@@ -8,7 +8,7 @@ import type { Problem, Result, Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { listScenarioWarnings } from '../../../scenario/validation/scenarioWarnings';
-import { showNotice } from '../stores/noticeStore';
+import { notifyLoadFailed, showNotice } from '../stores/noticeStore';
 import type { LoadError } from '../stores/globalUiStore';
 import { pageStore } from '../stores/globalUiStore';
 import { getRoundEndUs, getRoundNumber, getStartEvent } from '../../../narration/rounds/rounds';
@@ -141,11 +141,15 @@ export async function loadAtPosition(
   };
 }
 
-/** Loads a share link, or the text of a file. If that fails, the commit shows the error page. */
+/**
+ * Loads a share link, or the text of a file. If that fails, the commit shows the error page.
+ * With `savedId`, the run continues that entry of My scenarios.
+ */
 export async function loadRunLink(
   origin: App,
   source: RunRoute | { readonly kind: 'file'; readonly text: string },
   historyMode: BrowserHistoryMode,
+  savedId?: string | null,
 ): Promise<RunCommit> {
   const { router, runAccess } = origin;
   const result = await readAndLoadAlgorithm(async () => {
@@ -157,6 +161,7 @@ export async function loadRunLink(
   const loaded = result.value;
   const { scenario, at, answer, beside } = loaded;
   const compare = beside && (await runAccess.loadComparison(beside));
+  const saving = savedId && (await import('../drafts/scenarioAutosave').catch(notifyLoadFailed));
   return () => {
     if (source.kind === 'run' && source.lab !== undefined)
       for (const program of listPrograms(loaded)) programLabs.set(program, source.lab);
@@ -168,7 +173,8 @@ export async function loadRunLink(
       !router.apps.simulate.guide.getState().collectsScenes;
     const { showsCode = router.shown.getState() === 'code' || hasRoomForCode } = entry;
     const position = at?.event ?? scenario.view?.at;
-    const app = showRun(origin, loaded, 'open', position, showsCode);
+    const savedAs = saving ? saving.resumeSaving(router.apps.simulate, savedId, loaded) : null;
+    const app = showRun(origin, { ...loaded, savedAs }, 'open', position, showsCode && !savedAs);
     app.stores.view.setState({ replacedRun: entry.replacedRun ?? null });
     if (source.kind === 'run') runFragments.set(app.session, source.fragment);
     const isOwnRun = 'showsCode' in entry;

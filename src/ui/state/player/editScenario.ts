@@ -1,6 +1,6 @@
 /**
  * Applies a change of seed, node count or algorithm to a scenario, and drops the settings that no
- * longer fit. The user's commands are always dropped, because they belong to the original run.
+ * longer fit. The user's commands are dropped too, unless `keepOwnWork` puts them back.
  */
 import { assumesFifoChannels } from '../../../algorithms/registry';
 import { getEntryById } from '../../../scenario/library/algorithmEntries';
@@ -154,6 +154,18 @@ export function editScenario(
       })),
     nodes: sameNodes ? scenario.nodes : editNodes(scenario, nodes, algorithm),
     ...others,
+  };
+}
+
+/** Gives an edited scenario the name, comments and commands of the user's own scenario. */
+export function keepOwnWork(
+  { name, notes, comments, commands, branch }: Scenario,
+  edited: Scenario,
+): Scenario {
+  return {
+    ...edited,
+    ...omitEmpty({ name, notes, comments, commands }),
+    ...(branch && { branch }),
   };
 }
 

@@ -87,7 +87,7 @@ export interface RunControls {
   replay(): void;
   /** Reopens the scenario with a new random seed. */
   newSeed(): void;
-  /** Reopens the scenario with a change applied. The user's commands are discarded. */
+  /** Reopens the scenario with a change applied. The user's commands stay only in their own work. */
   edit(change: ScenarioEdit): void;
   /**
    * Notifies the page that the session changed outside these controls. `opened` is a new run that

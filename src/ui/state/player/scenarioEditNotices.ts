@@ -5,6 +5,10 @@ import type { Scenario } from '../../../scenario/types';
 import type { Notice } from '../stores/noticeStore';
 import { showNotice } from '../stores/noticeStore';
 import { hasMixedIds, hasSameNodeNamesAndOrder, isNodeIdListValue } from './editScenario';
+import { scenarioEditTexts } from '../../../i18n/en/scenarioEdit';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+
+registerUiTranslations(scenarioEditTexts);
 
 function hasScript({ commands = [] }: Scenario): boolean {
   return commands.some(({ origin }) => origin !== 'hand');
@@ -36,8 +40,9 @@ function createNotice(key: string, values: Notice['values'] = {}): Omit<Notice, 
  * Returns the notice that an edited scenario has lost its title and description, which no longer
  * apply to it.
  */
-function listLeftNotices({ name }: Scenario): Omit<Notice, 'id'>[] {
-  return name === undefined ? [] : [createNotice('notice.leftScenario', { name })];
+function listLeftNotices({ name, about }: Scenario, after: Scenario): Omit<Notice, 'id'>[] {
+  if (name === undefined || name === after.name) return [];
+  return [createNotice(about ? 'notice.leftScenario' : 'notice.leftOwnWork', { name })];
 }
 
 export function listScenarioEditNotices(
@@ -48,7 +53,7 @@ export function listScenarioEditNotices(
   const lostLayout = !hasMixedIds(before) && !hasSameNodeNamesAndOrder(before.nodes, after.nodes);
   const lostSetup = hasLostSetup(before, after);
   const gainedFifo = isOtherAlgorithm || before.network?.fifo !== true;
-  const notices = listLeftNotices(before);
+  const notices = listLeftNotices(before, after);
   if (lostLayout && lostSetup) notices.push(createNotice('notice.reset.both'));
   else if (lostLayout) notices.push(createNotice('notice.reset.layout'));
   else if (lostSetup) notices.push(createNotice('notice.reset.setup'));
@@ -68,6 +73,6 @@ export function notifyOfScenarioEdit(before: Scenario, after: Scenario): void {
  * Reports only that the scenario's title was removed. Used by the Settings dialog, which lists its
  * other changes itself.
  */
-export function notifyScenarioTitleRemoved(scenario: Scenario): void {
-  for (const notice of listLeftNotices(scenario)) showNotice(notice);
+export function notifyScenarioTitleRemoved(before: Scenario, after: Scenario): void {
+  for (const notice of listLeftNotices(before, after)) showNotice(notice);
 }

@@ -1,4 +1,4 @@
-/** The list of built-in scenarios, with filters. */
+/** The list of the user's and the built-in scenarios, with filters. */
 import type { ReactNode } from 'react';
 import { useCallback, useMemo, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -19,6 +19,7 @@ import {
 } from '../../../state/catalog/libraryItems';
 import { LibrarySections } from './LibrarySections';
 import { createLibrarySearch } from '../../../state/catalog/search';
+import { MyScenarios } from '../../../features/my-scenarios/MyScenarios';
 import './library.css';
 
 const MAX_SEARCH_RESULTS = 30;
@@ -107,6 +108,9 @@ export function ScenarioLibrary(): ReactNode {
         {t('library.count', { count: shown.length })}
       </p>
       <div ref={list} className="library__list" data-scrolls>
+        {filter.owner === '' && filter.level === '' && (
+          <MyScenarios heading="h3" query={filter.query} />
+        )}
         {shown.length === 0 && <p className="muted">{t('library.none')}</p>}
         {isSearching ? (
           shown.length > 0 && <LibraryCards items={shown} layout="rows" onAdded={onAdded} />

@@ -25,10 +25,9 @@ import type { DraftSummary } from '../../../features/lesson-editor/drafts/draftS
 import { useStoredDrafts } from '../../../features/lesson-editor/drafts/useStoredDrafts';
 import type { LessonEditorModule } from './withLessonEditor';
 import { withLessonEditor } from './withLessonEditor';
+import { formatDay } from '../../../lib/labels/formatDay';
 
 type DraftAction = keyof LessonEditorModule['STORED_DRAFT_ACTIONS'];
-
-const DAY_MS = 24 * 60 * 60 * 1000;
 
 export function OwnMaterial(): ReactNode {
   const { t } = useTranslation();
@@ -108,13 +107,6 @@ function CreateItems(): ReactNode {
       </MenuSection>
     </>
   );
-}
-
-/** Returns, for example, "yesterday" or "3 days ago". */
-function formatDay(atMs: number, language: string): string {
-  const getMidnight = (ms: number): number => new Date(ms).setHours(0, 0, 0, 0);
-  const days = Math.round((getMidnight(atMs) - getMidnight(Date.now())) / DAY_MS);
-  return new Intl.RelativeTimeFormat(language, { numeric: 'auto' }).format(days, 'day');
 }
 
 function DraftRow({ draft }: { readonly draft: DraftSummary }): ReactNode {

@@ -19,6 +19,7 @@ import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
 import { OwnMaterial } from './OwnMaterial';
 import { withLessonEditor } from './withLessonEditor';
 import { pageStore } from '../../../state/stores/globalUiStore';
+import { MyScenarios } from '../../../features/my-scenarios/MyScenarios';
 import './teach.css';
 
 registerUiTranslations(teachTexts);
@@ -52,6 +53,7 @@ export function TeachPage(): ReactNode {
         variant="outlined"
         icon={ClipboardCheck}
       />
+      <MyScenarios heading="h2" />
       <section className="week week--overview">
         <h2 className="eyebrow">{t('teach.oneClass')}</h2>
         <LectureCard lecture={OVERVIEW} />

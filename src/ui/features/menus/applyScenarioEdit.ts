@@ -1,0 +1,65 @@
+/** Reopens the run with another seed, number of nodes or algorithm. */
+import { getCandidateIds, getCandidatePriorities } from '../../../scenario/expandNodeList';
+import type { Scenario } from '../../../scenario/types';
+import type { App } from '../../state/context/appContext';
+import type { ScenarioEdit } from '../../state/player/editScenario';
+import {
+  editScenario,
+  editScenarioAndTopology,
+  keepOwnWork,
+} from '../../state/player/editScenario';
+import {
+  notifyOfScenarioEdit,
+  notifyScenarioTitleRemoved,
+} from '../../state/player/scenarioEditNotices';
+import { reportEndOfExercise } from '../../state/player/finishScenarioEdit';
+import { showNotice } from '../../state/stores/noticeStore';
+import type { NodeIdsPlan } from './planNodeIds';
+import { planNodeIds } from './planNodeIds';
+
+export async function openNodeIdsPlan(
+  origin: App,
+  before: Scenario,
+  plan: NodeIdsPlan,
+): Promise<void> {
+  const { scenario, losesSetup, lostCommands, movedCommands } = plan;
+  const app = await origin.runAccess.openScenario(scenario, 'firstLeader', { cause: 'revise' });
+  if (app === null) return;
+  notifyScenarioTitleRemoved(before, scenario);
+  const way = { key: 'notice.undo', go: () => app.controls.undo() };
+  const notify = (key: string, count = 0): void =>
+    showNotice({ key, values: { count }, tone: 'info', way });
+  if (before.timing !== undefined) return reportEndOfExercise(before, scenario);
+  if (losesSetup) notify(scenario.commands ? 'ids.lostStart' : 'notice.reset.setup');
+  else if (lostCommands > 0) notify('ids.lostCommands', lostCommands);
+  if (movedCommands > 0) notify('ids.movedCommands', movedCommands);
+}
+
+async function resizeOwnWork(app: App, before: Scenario, count: number): Promise<void> {
+  const resized = editScenario(before, { nodes: count }).nodes;
+  const priorities = getCandidatePriorities(resized);
+  const plan = planNodeIds(before, app.session.algorithm, {
+    nodes: getCandidateIds(resized).map((id, at) => ({ id, priority: priorities[at]! })),
+    startsWithLeader: before.initial?.leader !== undefined,
+    isOwnWork: true,
+  });
+  if (plan.ok) return openNodeIdsPlan(app, before, plan.value);
+  const { problem, hint } = plan.problems[0]!;
+  showNotice({ key: 'ids.refused', values: { problem, hint }, tone: 'alert', way: null });
+}
+
+export async function applyScenarioEdit(app: App, change: ScenarioEdit): Promise<void> {
+  const { session, guide, runAccess } = app;
+  const before = guide.getState().restoreLimit(session.toScenario());
+  const { algorithm, nodes } = change;
+  // Another algorithm, or an exercise with other nodes, is another run.
+  const isSameRun = algorithm === undefined && (nodes === undefined || before.timing === undefined);
+  const isOwnWork = isSameRun && session.isOwnWork;
+  if (isOwnWork && nodes !== undefined) return resizeOwnWork(app, before, nodes);
+  const edited = await editScenarioAndTopology(before, change);
+  const after = isOwnWork ? keepOwnWork(before, edited) : edited;
+  await runAccess.openScenario(after, algorithm === undefined ? 'firstLeader' : 'start', {
+    cause: 'revise',
+  });
+  notifyOfScenarioEdit(before, after);
+}

@@ -1,0 +1,29 @@
+/** Draws the thumbnail of a saved scenario, at its last fault other than a repair. */
+import { loadProperties } from '../../../properties/registry';
+import { loadScenarioFile } from '../../../scenario/loadScenario';
+import type { Scenario } from '../../../scenario/types';
+import { createSession } from '../../../session/createSession';
+import { readEntry } from '../../state/drafts/draftEntries';
+import { scenarioStorage } from '../../state/drafts/scenarioStorage';
+import { seekToEndOfFirstElection } from '../../state/persistence/openRuns';
+import type { SvgShape } from '../thumbnails/drawThumbnail';
+import { drawThumbnail } from '../thumbnails/drawThumbnail';
+
+const MAX_EVENTS = 5000;
+
+export async function drawSavedScenario(id: string): Promise<SvgShape> {
+  const text = readEntry(scenarioStorage, id)?.body ?? '';
+  if ((JSON.parse(text) as Scenario).program !== undefined)
+    throw new Error('A program runs only when the user opens it.');
+  const loaded = await loadScenarioFile(text);
+  if (!loaded.ok) throw new Error(loaded.problems[0]?.problem);
+  const { scenario, algorithm } = loaded.value;
+  await loadProperties(algorithm);
+  const session = createSession(scenario, algorithm);
+  const faults = session.commands.filter(
+    ({ command }) => !['heal', 'restart'].includes(command.do),
+  );
+  if (faults.length === 0) seekToEndOfFirstElection(session);
+  else session.advanceTo(Math.max(...faults.map(({ us }) => us)), MAX_EVENTS);
+  return drawThumbnail(session);
+}

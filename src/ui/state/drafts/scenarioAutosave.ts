@@ -1,0 +1,124 @@
+/**
+ * Writes each change of Simulate's run to the saved scenario that `session.savedAs` names. A change
+ * to an outdated version, as after Back or beside another tab, is saved as a copy.
+ */
+import type { Json } from '../../../engine/protocol';
+import type { LoadedScenario } from '../../../scenario/loadScenario';
+import { parseJson } from '../../../scenario/parsing/parseJsonText';
+import { sortKeysDeep } from '../../../scenario/schema/canonicalKeyOrder';
+import type { Scenario } from '../../../scenario/types';
+import { validateScenario } from '../../../scenario/validation/validateScenario';
+import type { SavedAs } from '../../../session/types';
+import { watchOtherTabs } from '../../lib/browserStorage';
+import { generateRandomId } from '../../lib/randomId';
+import { markWorkExported } from '../../lib/unsavedWork';
+import type { App } from '../context/appContext';
+import { showNotice } from '../stores/noticeStore';
+import type { VersionVector } from './draftEntries';
+import { compareWithStoredVersion, readEntry } from './draftEntries';
+import {
+  formatCopyName,
+  isBehindHeldVersion,
+  isHeldInTab,
+  isOutdated,
+  SCENARIO_KEY_PREFIX,
+  scenarioStorage,
+  writeScenario,
+} from './scenarioStorage';
+
+/** The version that this tab last read or wrote. */
+const bases = new WeakMap<SavedAs, { readonly seen: VersionVector; readonly run: string }>();
+/** For each tab's Simulate, the latest `SavedAs` of each ID. Sharing it lets Undo pass a reopening without a conflict. */
+const watched = new WeakMap<App, Map<string, SavedAs>>();
+
+/** Of the view, only the nodes' positions count as a change. */
+const identify = ({ view, commands = [], ...run }: Scenario): string =>
+  JSON.stringify(sortKeysDeep({ ...run, commands, seats: view?.seats ?? {} } as unknown as Json));
+
+const getVersion = (savedAs: SavedAs) => ({ id: savedAs.id, seen: bases.get(savedAs)?.seen ?? {} });
+
+/** With the file, closing the tab loses nothing, so the browser no longer asks first. */
+export function saveAsFile({ session: { savedAs }, runAccess }: App): void {
+  runAccess.saveFile();
+  if (savedAs !== null) markWorkExported(`${SCENARIO_KEY_PREFIX}${savedAs.id}`);
+}
+
+/** With `isForced`, also writes a run that has not changed. */
+function save(app: App, isForced: boolean): void {
+  const { savedAs } = app.session;
+  if (savedAs === null) return;
+  const { scenario, made } = app.runAccess.content(false);
+  const run = identify(scenario);
+  if (!isForced && bases.get(savedAs)?.run === run) return;
+  const version = getVersion(savedAs);
+  if (!isOutdated(version)) {
+    const wasHeld = isHeldInTab(savedAs.id);
+    const { select: _select, ...view } = scenario.view ?? {};
+    bases.set(savedAs, { seen: writeScenario(version, { ...scenario, view, made }), run });
+    watched.get(app)?.set(savedAs.id, savedAs);
+    const way = { key: 'mine.saveFile', go: () => saveAsFile(app) };
+    if (!wasHeld && isHeldInTab(savedAs.id))
+      showNotice({ key: 'mine.refused', values: {}, tone: 'watch', way });
+    return;
+  }
+  if (!isBehindHeldVersion(version)) scenarioStorage.discardUnsaved(savedAs.id);
+  savedAs.id = generateRandomId();
+  bases.delete(savedAs);
+  const name = formatCopyName(scenario.name ?? '');
+  app.controls.annotate({ name });
+  showNotice({ key: 'mine.savedAsCopy', values: { name }, tone: 'watch', way: null });
+}
+
+/** Repeats a write that storage refused, or that another tab overwrote in the same moment. */
+export function retrySaving(app: App): void {
+  const { savedAs } = app.session;
+  if (savedAs === null) return;
+  const version = getVersion(savedAs);
+  if (isBehindHeldVersion(version)) return;
+  const comparison = compareWithStoredVersion(scenarioStorage, version);
+  const isOverwritten = ['older', 'apart'].includes(comparison);
+  if (isHeldInTab(savedAs.id) || isOverwritten) save(app, true);
+}
+
+/** Saves the run now, and from now on. */
+export function startAutosave(app: App): void {
+  if (!watched.has(app)) {
+    watched.set(app, new Map());
+    const { session, stores } = app;
+    let last: readonly unknown[] = [];
+    stores.player.subscribe(({ tick }, before) => {
+      // Between ticks, a run may be only partly opened.
+      if (tick === before.tick) return;
+      const now = [session.revision, session.scenario, stores.view.getState().positions];
+      if (now.every((one, at) => one === last[at])) return;
+      last = now;
+      save(app, false);
+    });
+    watchOtherTabs(SCENARIO_KEY_PREFIX, () => retrySaving(app));
+  }
+  save(app, false);
+}
+
+/** Returns the `SavedAs` for a run that is about to open as the scenario `id`, or null if that is deleted. */
+export function resumeSaving(app: App, id: string, loaded: LoadedScenario): SavedAs | null {
+  const entry = readEntry(scenarioStorage, id);
+  if (entry === null) return null;
+  startAutosave(app);
+  const json = parseJson(entry.body);
+  const { made: _made, ...document } = (json.ok && json.value) as Record<string, unknown>;
+  const stored = validateScenario(document, loaded.algorithm, 'link');
+  const run = identify(loaded.scenario);
+  const isLatest = stored.ok && identify(stored.value) === run;
+  const known = watched.get(app)?.get(id);
+  const savedAs = isLatest && known?.id === id && !isOutdated(getVersion(known)) ? known : { id };
+  bases.set(savedAs, { seen: isLatest ? entry.header.seen : {}, run });
+  if (isLatest) watched.get(app)?.set(id, savedAs);
+  return savedAs;
+}
+
+export function getSaveStatus(savedAs: SavedAs): 'saved' | 'outdated' | 'failed' {
+  const version = getVersion(savedAs);
+  if (isHeldInTab(savedAs.id)) return isBehindHeldVersion(version) ? 'outdated' : 'failed';
+  if (scenarioStorage.get(savedAs.id) === null) return 'failed';
+  return isOutdated(version) ? 'outdated' : 'saved';
+}
