@@ -47,6 +47,7 @@ test('a library scenario is saved as a copy, and Teach offers it', FULL, async (
 test('two tabs and full storage lose nothing', FULL, async ({ page, context }) => {
   const conclave = await openRun(page);
   const mine = new MyScenarios(conclave);
+  await conclave.button('Crash leader').click();
   await conclave.button('Name this run').press('Enter');
   await mine.nameField.fill('Demo');
   await mine.nameField.press('Enter');
@@ -58,7 +59,7 @@ test('two tabs and full storage lose nothing', FULL, async ({ page, context }) =
   await new MyScenarios(other).rename('Demo', 'Second tab');
   await expect(mine.status).toHaveText('Open the newer version');
   await other.page.close();
-  await conclave.button('Crash leader').click();
+  await conclave.button('Restart n5').click();
   await expect(conclave.title).toHaveText('Demo (copy)');
 
   await fillStorage(page);

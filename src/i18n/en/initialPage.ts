@@ -87,9 +87,6 @@ export const initialPageTexts = {
 
   'choosing.show': 'Show pending events',
   'choosing.leave': 'Release all events',
-  'choosing.stage': 'Events on hold',
-  'choosing.stagePart': 'On hold: {{kinds}}',
-  'choosing.choose': 'Choose',
   'choosing.kind.messages': 'Messages',
   'choosing.kind.timers': 'Timers',
   'choosing.kind.writes': 'Disk writes',

@@ -21,11 +21,6 @@ export const noticeTexts = {
   'notice.noMilestone':
     'There is no fault, new leader or violation in the next 60 s or before the run ends.',
   'storage.temporary': 'Saved temporarily',
-  'storage.framed':
-    'Safari deletes work in an embedded page when it quits. A separate tab keeps your work, but may start without what you did here.',
-  'storage.ownTab': 'Open in a new tab',
-  'notice.noBackup':
-    'Moodle will clear your work from this browser at your next login. Download it before you leave.',
   'notice.answer': 'You are viewing the answer submitted by {{by}}.',
   'notice.loadFailed':
     'Part of the page could not be loaded. It needs a connection once. Check your connection, and try again.',

@@ -1,5 +1,8 @@
 /** English texts for the "What happens next?" panel. Loaded with that panel. */
 export const pendingEventTexts = {
+  'choosing.stage': 'Events on hold',
+  'choosing.stagePart': 'On hold: {{kinds}}',
+  'choosing.choose': 'Choose',
   'choosing.title': 'What happens next?',
   'choosing.held':
     'Events are on hold at {{time}}. Click the one that should happen next, or use the arrow keys and Enter, or press 1–9.',

@@ -2,6 +2,10 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { hasTemporaryStorage } from '../lib/detectHosting';
+import { storageTexts } from '../../i18n/en/storage';
+import { registerUiTranslations } from '../../i18n/initTranslations';
+
+registerUiTranslations(storageTexts);
 
 interface Props {
   readonly url?: string | undefined;

@@ -26,6 +26,7 @@ import { getLessonStore } from '../../state/stores/lessonStore';
 import { Button } from '../../components/Button';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { LazyNameField, LazySaveStatus } from './lazyComponents';
+import { useIsFirstScreen } from '../../state/persistence/useIsFirstScreen';
 
 export function ScenarioTitle(): ReactNode {
   const { t } = useTranslation();
@@ -33,6 +34,9 @@ export function ScenarioTitle(): ReactNode {
   const { session, stores } = app;
   useStore(stores.player, () => session.scenario);
   const isOwnWork = useStore(stores.player, () => session.isOwnWork);
+  // A newcomer has nothing to save yet, and enough controls to take in.
+  const isFirstScreen = useIsFirstScreen();
+  const isUntouched = useStore(stores.player, () => isFirstScreen && !session.canUndo);
   const [isNaming, setNaming] = useState(false);
   const nameButton = useRef<HTMLButtonElement>(null);
   const lesson = useStore(getLessonStore(app), ({ active }) => active);
@@ -55,7 +59,7 @@ export function ScenarioTitle(): ReactNode {
     );
   const { about, notes, watch } = session.scenario;
   const hasDescription = lesson === null && Boolean(about || notes || watch?.length);
-  const canName = app === app.router.apps.simulate && comparison === null;
+  const canName = app === app.router.apps.simulate && comparison === null && !isUntouched;
   const isRenamedByTitle = canName && name !== undefined && !hasDescription;
   const startNaming = (): void => setNaming(true);
   const stopNaming = (byKey: boolean): void => {

@@ -18,6 +18,7 @@ import { loadTooltipBubble } from '../../components/Tooltips';
 import { loadGlossaryCard } from '../../features/glossary/GlossaryCardHost';
 import { loadFileOpener } from '../router/bindFileDropAndPaste';
 import { loadQuiz } from '../../features/quiz/quizLauncher';
+import { loadHeldEventsBanner } from '../../features/stage/HeldEvents';
 
 const loaders = {
   tooltip: loadTooltipBubble,
@@ -25,6 +26,7 @@ const loaders = {
   nodeToolbar: loadNodeToolbar,
   menu: loadActionMenu,
   messageCard: loadMessageCard,
+  heldEvents: loadHeldEventsBanner,
   pageMenu: loadPageMenu,
   panels: () => import('../../features/inspector/panels/InspectorPanels'),
   steps: () => import('../../features/steps/StepsPanel'),

@@ -8,6 +8,10 @@ import {
   writeLocalStorage,
 } from '../../lib/browserStorage';
 import { showNotice } from '../../state/stores/noticeStore';
+import { storageTexts } from '../../../i18n/en/storage';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+
+registerUiTranslations(storageTexts);
 
 const database = createStore('conclave.backup', 'entries');
 

@@ -55,6 +55,7 @@ export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
   typeof import('../../../i18n/en/screenReader').screenReaderTexts &
   typeof import('../../../i18n/en/settings').settingsTexts &
   typeof import('../../../i18n/en/shareLinkNotices').linkNoticeTexts &
+  typeof import('../../../i18n/en/storage').storageTexts &
   typeof import('../../../i18n/en/steps').stepsTexts &
   typeof import('../../../i18n/en/learn/taskSubmission').taskSubmissionTexts &
   typeof import('../../../i18n/en/teach/teach').teachTexts &

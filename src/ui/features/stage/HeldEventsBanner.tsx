@@ -10,6 +10,10 @@ import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { Button } from '../../components/Button';
+import { pendingEventTexts } from '../../../i18n/en/pendingEvents';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+
+registerUiTranslations(pendingEventTexts);
 
 /** Returns the nodes named by the last hold command, or null if the hold applies to all nodes. */
 function getHeldNodes({ commands, playhead }: RunView): readonly NodeId[] | null {
@@ -19,14 +23,6 @@ function getHeldNodes({ commands, playhead }: RunView): readonly NodeId[] | null
   );
   const named = last?.command.do === 'hold' && last.command.nodes !== undefined;
   return named ? (last.outcome?.targets ?? null) : null;
-}
-
-/** The row below the cluster that the banner lies over on a phone. */
-export function HeldEventsRow(): ReactNode {
-  const { session, stores } = useApp();
-  const isChoicePanelOpen = useStore(stores.view, ({ panel }) => panel === 'choosing');
-  const isHeld = useStore(stores.player, () => session.world.holding.length > 0);
-  return isHeld && !isChoicePanelOpen && <div className="held-row" />;
 }
 
 export function HeldEventsBanner(): ReactNode {

@@ -14,7 +14,7 @@ import { ActionButton } from '../actions/ActionButton';
 import { SectionBoundary } from '../../components/ErrorBoundary';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
-import { HeldEventsBanner, HeldEventsRow } from './HeldEventsBanner';
+import { HeldEventsRow, LazyHeldEventsBanner } from './HeldEvents';
 import { findNodeElement, findNodeIdOfEventTarget } from './stageListeners';
 import { useStageGestures } from './useStageGestures';
 import type { StageHandles } from './useStageRendering';
@@ -156,7 +156,7 @@ function Overlays({ stage }: { readonly stage: StageHandles }): ReactNode {
             <MessageCard key={message} run={session} sent={message} scene={scene} width={width} />
           </LazyBoundary>
         )}
-        <HeldEventsBanner />
+        <LazyHeldEventsBanner />
       </SectionBoundary>
     </div>
   );
