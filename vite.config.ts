@@ -134,9 +134,9 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     rolldownOptions: {
       output: {
         codeSplitting: { groups: CHUNK_GROUPS },
-        // A shared chunk would be named after an arbitrary module, and the first load lists hundreds.
+        // A shared chunk would be named after an arbitrary module, and the first load lists hundreds, so the hashes are short too.
         chunkFileNames: ({ isDynamicEntry }) =>
-          `assets/${isDynamicEntry ? '[name]-' : ''}[hash].js`,
+          `assets/${isDynamicEntry ? '[name]-' : ''}[hash:7].js`,
       },
     },
   },

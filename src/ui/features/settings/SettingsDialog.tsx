@@ -32,6 +32,7 @@ import { TopologySection } from './TopologySection';
 import { WorkloadSection } from './WorkloadSection';
 import { SettingsSection } from './settingsParts';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
+import { useComparison } from '../../state/context/currentMode';
 
 export function SettingsDialog(): ReactNode {
   const { t } = useTranslation();
@@ -59,7 +60,7 @@ export function SettingsDialog(): ReactNode {
 function SettingsForm({ offered }: { readonly offered: SettingsOptions }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const form = useSettingsForm(offered);
+  const form = useSettingsForm(offered, useIsOwnWork());
   const { baseAlgorithm } = offered;
   const { state, presentation, setup, plan, isDefault } = form;
   const { fields } = state;
@@ -203,4 +204,11 @@ function FormWithApplyButtons({
       </div>
     </form>
   );
+}
+
+/** Renders again after a new fault too, which the plan must then include. A comparison is another run. */
+function useIsOwnWork(): boolean {
+  const { session, stores } = useApp();
+  useStore(stores.player, () => session.revision);
+  return useComparison() === null && session.isOwnWork;
 }

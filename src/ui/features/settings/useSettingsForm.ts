@@ -3,7 +3,6 @@
  * the effect of applying them.
  */
 import { useCallback, useMemo, useState } from 'react';
-import { useStore } from 'zustand';
 import { getParamsForVariant } from '../../../scenario/library/algorithmCatalog';
 import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import { applyProgramPolicy } from '../../../scenario/programPolicy';
@@ -33,7 +32,6 @@ import type { SettingsFormSpec } from './timerSwitches';
 import { clearUngivenTimeouts, getSettingsFormSpec } from './timerSwitches';
 import { mapValues } from '../../../lib/collections/mapValues';
 import { useAsyncValue } from '../../lib/useAsyncValue';
-import { useComparison } from '../../state/context/currentMode';
 
 export type WorkloadOption = Pick<WorkloadRegistryEntry, 'name'> & { readonly of: Workload };
 
@@ -146,13 +144,11 @@ function applyEdits(
   };
 }
 
-export function useSettingsForm(options: SettingsOptions): SettingsFormModel {
+/** With `isOwnWork`, a restart keeps the run's name, comments and commands. */
+export function useSettingsForm(options: SettingsOptions, isOwnWork = false): SettingsFormModel {
   const { baseAlgorithm } = options;
-  const { session, stores } = useApp();
+  const { session } = useApp();
   const { scenario } = session;
-  const isOwnWork = useComparison() === null && session.isOwnWork;
-  // A fault that is added while the form is open must be in the plan.
-  useStore(stores.player, () => session.revision);
   const before = useInitialFormState(options);
   const [edits, setEdits] = useState<Partial<SettingsFormState>>({});
   const state = applyEdits(before.state, edits, session.world.ids);
