@@ -125,6 +125,8 @@ export function convertHighlightToComments(original: RunView): RunAnnotations {
   const { point } = original.scenario;
   if (point === undefined) return {};
   const [search, run] = [copyRun(original), copyRun(original)];
+  // A highlight can divide a step.
+  run.annotate({ dropsHighlight: true });
   for (const [step, { say }] of [point, ...(point.steps ?? [])].entries()) {
     if (say === undefined) continue;
     for (let isOver = false; !isOver && findHighlightEvent(search, step) < 0;)

@@ -14,6 +14,10 @@ export const presentationModeTexts = {
   'present.crash': 'Crash the leader',
   'present.cut': 'Partition the network',
   'present.heal': 'Heal the network',
+  'present.commentsToCheck_one':
+    'A comment’s step has changed, or no longer happens. Check it in Steps.',
+  'present.commentsToCheck_other':
+    'The steps of {{count}} comments have changed, or no longer happen. Check them in Steps.',
   'present.noStop': 'There are no more steps. Try a fault.',
   'present.noStopInBranch':
     'There are no more steps. Try another fault, or press Backspace to return.',

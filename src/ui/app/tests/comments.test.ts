@@ -59,7 +59,10 @@ it('Present rewinds, warns, and stops only at faults and comments', async () => 
   startPresenting(app);
   const { next, back } = app.guide.getState();
   expect(readCaption(app).text).toBe('Start');
-  expect(noticeStore.getState().notices.at(-1)!.values['doubt']).toContain('“Lost” is left out');
+  expect(noticeStore.getState().notices.at(-1)).toMatchObject({
+    key: 'present.commentsToCheck',
+    values: { count: 1 },
+  });
   const restart = expect.stringContaining('n4 restarts');
   expect(await readAfter(app, next, 3)).toEqual(['Crash', 'Winner', restart]);
   expect(await readAfter(app, back, 3)).toEqual(['Winner', 'Crash', 'Start']);
@@ -94,6 +97,16 @@ it('a comment on an exercise’s round is that round’s caption', async () => {
   expect(readCaption(app).text).toBe('This round');
   expect(await readAfter(app, app.controls.storyForward, 1)).toEqual([third]);
   expect(await readAfter(app, app.controls.storyBack, 1)).toEqual(['This round']);
+});
+
+it('the first comment on a library scenario turns its highlight’s caption into one', async () => {
+  const { app } = await openTab('#scenario=bully/two-leaders');
+  const { point } = app.session.scenario;
+  attachComment(app, 0, 'Mine');
+  expect(app.session.scenario.point).toBeUndefined();
+  expect(app.session.scenario.comments).toMatchObject([{ say: 'Mine' }, { say: point!.say }]);
+  app.controls.undo();
+  expect(app.session.scenario).toMatchObject({ point });
 });
 
 it('the CLI warns about a comment whose step no longer happens', async () => {

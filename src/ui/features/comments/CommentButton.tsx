@@ -5,15 +5,23 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import { canComment, commentOnStep, findComment } from './editComments';
+import './comments.css';
 
 export function CommentButton(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   if (!canComment(app)) return null;
   const hasComment = findComment(app, app.session.playhead.event - 1) !== undefined;
+  const label = t(hasComment ? 'comment.edit' : 'comment.add');
   return (
-    <Button icon={MessageSquarePlus} onPress={() => commentOnStep(app)}>
-      {t(hasComment ? 'comment.edit' : 'comment.add')}
+    <Button
+      className="comment-button"
+      label={label}
+      aria-label={label}
+      icon={MessageSquarePlus}
+      onPress={() => commentOnStep(app)}
+    >
+      <span>{label}</span>
     </Button>
   );
 }

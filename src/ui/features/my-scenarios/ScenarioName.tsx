@@ -13,6 +13,7 @@ import { annotateRun, getNameOrDefault } from '../../state/drafts/annotateRun';
 import { useDraftChanges } from '../../state/drafts/browserDrafts';
 import { getSaveStatus, saveAsFile } from '../../state/drafts/scenarioAutosave';
 import { SCENARIO_KEY_PREFIX } from '../../state/drafts/scenarioStorage';
+import { CommentsToCheck } from '../comments/CommentsToCheck';
 import { openSavedScenario } from './scenarioActions';
 import './scenarioName.css';
 
@@ -75,23 +76,26 @@ export function SaveStatus(): ReactNode {
     </Button>
   );
   return (
-    <div className="save-status" data-status={status} role="status">
-      {status === 'saved' && (
-        <p data-tip={t('mine.tip.saved')}>
-          <Check size={16} aria-hidden />
-          <span>{t(hasTemporaryStorage() ? 'storage.temporary' : 'mine.status.saved')}</span>
-        </p>
-      )}
-      {status === 'copy' && renderButton(t('mine.saveCopy'), Save, () => annotateRun(app, {}))}
-      {status === 'failed' &&
-        renderButton(t('mine.status.failed'), TriangleAlert, () => saveAsFile(app))}
-      {status === 'outdated' &&
-        renderButton(
-          t('mine.status.outdated'),
-          History,
-          () => void openSavedScenario(app, savedAs!.id),
-          t('mine.tip.outdated'),
+    <>
+      <div className="save-status" data-status={status} role="status">
+        {status === 'saved' && (
+          <p data-tip={t('mine.tip.saved')}>
+            <Check size={16} aria-hidden />
+            <span>{t(hasTemporaryStorage() ? 'storage.temporary' : 'mine.status.saved')}</span>
+          </p>
         )}
-    </div>
+        {status === 'copy' && renderButton(t('mine.saveCopy'), Save, () => annotateRun(app, {}))}
+        {status === 'failed' &&
+          renderButton(t('mine.status.failed'), TriangleAlert, () => saveAsFile(app))}
+        {status === 'outdated' &&
+          renderButton(
+            t('mine.status.outdated'),
+            History,
+            () => void openSavedScenario(app, savedAs!.id),
+            t('mine.tip.outdated'),
+          )}
+      </div>
+      <CommentsToCheck />
+    </>
   );
 }

@@ -1,5 +1,5 @@
 /** Prepares the shown run for a presentation. */
-import { listCommentWarnings } from '../../../comments/listStops';
+import { getPlacedComments } from '../../../comments/placeComments';
 import { scenarioHighlightHooks } from '../../../narration/key-events/keyEventList';
 import { isAnswerReached } from '../../../session/exercises/exerciseAnswer';
 import type { App } from '../../state/context/appContext';
@@ -35,9 +35,10 @@ export function startPresenting(app: App): void {
   hasStarted = true;
   if (shouldRewind(app)) seekToStop(app.session, computeStart(app.session));
   app.controls.pause();
-  const doubt = app.guide.getState().ownsRun ? '' : listCommentWarnings(app.session).join(' ');
-  if (doubt !== '')
-    showNotice({ key: 'notice.doubt', values: { doubt }, tone: 'alert', way: null });
+  const count = getPlacedComments(app.session).filter(({ state }) => state !== 'found').length;
+  // The class sees this, so it does not quote the comments.
+  if (count > 0 && !app.guide.getState().ownsRun)
+    showNotice({ key: 'present.commentsToCheck', values: { count }, tone: 'info', way: null });
   const stopWatching = watchPlace(app);
   const unsubscribe = presentationStore.subscribe(() => {
     if (isPresenting()) return;

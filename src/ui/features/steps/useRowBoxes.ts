@@ -10,7 +10,21 @@ export interface RowBoxes {
   readonly scale: number;
   readonly width: number;
   readonly height: number;
-  readonly byKey: ReadonlyMap<string, { readonly top: number; readonly bottom: number }>;
+  readonly byKey: ReadonlyMap<string, RowBox>;
+}
+
+interface RowBox {
+  readonly top: number;
+  readonly bottom: number;
+  /** The bottom of the row's comment, or else of the row. */
+  readonly end: number;
+}
+
+function measureRow(row: HTMLElement, scale: number): RowBox {
+  const next = row.nextElementSibling as HTMLElement | null;
+  const getBottom = (one: HTMLElement): number => (one.offsetTop + one.offsetHeight) / scale;
+  const end = getBottom(next?.matches('.steps__comment') ? next : row);
+  return { top: row.offsetTop / scale, bottom: getBottom(row), end };
 }
 
 function measure(sheet: HTMLElement, lanes: string): RowBoxes {
@@ -20,12 +34,7 @@ function measure(sheet: HTMLElement, lanes: string): RowBoxes {
     scale,
     width: (sheet.querySelector<HTMLElement>(lanes)?.offsetWidth ?? 0) / scale,
     height: sheet.offsetHeight / scale,
-    byKey: new Map(
-      rows.map(({ dataset, offsetTop, offsetHeight }) => [
-        dataset['row'] ?? '',
-        { top: offsetTop / scale, bottom: (offsetTop + offsetHeight) / scale },
-      ]),
-    ),
+    byKey: new Map(rows.map((row) => [row.dataset['row'] ?? '', measureRow(row, scale)])),
   };
 }
 

@@ -52,7 +52,7 @@ export function useRowScrolling(
       let top = kept && held.current ? kept.top * scale + held.current.offset : element.scrollTop;
       const followed = byKey.get(followedKey ?? '');
       if (followed !== undefined) {
-        top = Math.max(top, (followed.bottom + MARGIN.below) * scale - element.clientHeight);
+        top = Math.max(top, (followed.end + MARGIN.below) * scale - element.clientHeight);
         const above = Math.min(MARGIN.above * scale, element.clientHeight / 4);
         top = Math.min(top, followed.top * scale - above);
       }
