@@ -147,7 +147,7 @@ function inspectCluster(sizes: MinTextAndTargetSizes): ClusterReport {
     // Long captions use a smaller font instead of being clipped, most of all beside a panel.
     const isVeryLong = caption.matches('[data-very-long="true"]');
     const isBesideSteps =
-      viewportWidth < 1600 && caption.matches('[data-shows-steps] [data-long="true"]');
+      viewportWidth < 1600 && caption.matches('[data-grid$="steps"] [data-long="true"]');
     const isSqueezed =
       (isBesideSteps && isVeryLong) ||
       (viewportWidth < 1232 && caption.matches('[data-panel="open"] [data-long="true"]'));

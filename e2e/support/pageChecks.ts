@@ -107,7 +107,13 @@ function inspectPage({ least, leastDrawn = least, hit }: PageLimits): PageReport
 
   /** Returns the opaque element that lies over the text. */
   function findCover(element: Element, { left, top, right, bottom }: Box): Element | undefined {
-    for (const one of document.elementsFromPoint((left + right) / 2, (top + bottom) / 2)) {
+    // A text that lets clicks through is on top all the same.
+    const { style } = element as HTMLElement;
+    const { pointerEvents } = style;
+    style.pointerEvents = 'auto';
+    const stack = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
+    style.pointerEvents = pointerEvents;
+    for (const one of stack) {
       if (one.contains(element) || element.contains(one)) return undefined;
       if (getComputedStyle(one).backgroundColor.startsWith('rgb(') && isShown(one)) return one;
     }
