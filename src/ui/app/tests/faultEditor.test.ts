@@ -1,13 +1,17 @@
 /** Tests editing commands with the rest of the app: undo, links, time limits and lessons. */
 import { expect, it } from 'vitest';
+import { getPlacedComments } from '../../../comments/placeComments';
 import type { Command } from '../../../engine/protocol';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import { listSeeds } from '../../../lib/testing/testDepth';
 import { narrationTexts } from '../../../narration/narrationTexts';
+import { loadScenarioLink } from '../../../scenario/loadScenario';
 import type { Scenario } from '../../../scenario/types';
 import { listCommands, moveCommand, removeCommand } from '../../../session/commands/editCommands';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
+import { requireValue } from '../../../ui/lib/labels/formatProblems';
 import type { Session } from '../../../session/types';
+import { attachComment } from '../../features/comments/editComments';
 import {
   formatFieldValue,
   listCommandFields,
@@ -21,6 +25,7 @@ import {
   listEditableCommands,
   reachLastCommand,
 } from '../../features/fault-editor/editFaults';
+import { applyScenarioEdit } from '../../features/menus/applyScenarioEdit';
 import type { App } from '../../state/context/appContext';
 import { initPageTranslations } from '../startup/i18nSetup';
 import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
@@ -89,6 +94,51 @@ it.each(listSeeds(4))('random edits can be reopened and undone, seed %i', async 
   for (const version of versions.toReversed().slice(1)) {
     controls.undo();
     expect(session.toScenario()).toEqual(version);
+  }
+});
+
+async function editDemoAtRandom(app: App, random: RandomStream, how: number): Promise<void> {
+  const { session, controls } = app;
+  session.seekUs(1000 * random.between(1, 900));
+  const event = session.playhead.event - 1;
+  const { comments = [] } = session.scenario;
+  if (how === 0) attachComment(app, event, `Remark ${comments.length}`);
+  else if (how === 1) attachComment(app, event, comments[0]!.say, 0);
+  else if (how === 2) controls.act({ do: 'crash', node: session.world.ids[random.between(0, 2)]! });
+  else if (how === 3) await applyScenarioEdit(app, { seed: `${random.between(0, 999)}` });
+  else if (how === 4) await applyScenarioEdit(app, { nodes: random.between(3, 7) });
+  else editAtRandom(app, random);
+  await settle();
+}
+
+it.each(listSeeds(4))('random edits of a demo lose no comment or fault, seed %i', async (seed) => {
+  const app = await open();
+  const { session, controls } = app;
+  const random = new RandomStream(`${seed}`);
+  const describe = (run: Session) => ({
+    scenario: run.toScenario(),
+    places: getPlacedComments(run).map(({ index, state, until }) => [index, state, until]),
+    hash: hashAt(run, 950_000),
+  });
+  const listTexts = () => (session.scenario.comments ?? []).map(({ say }) => say);
+  const versions = [describe(session)];
+  for (const how of [0, 0, 0, ...Array.from({ length: 8 }, () => random.between(0, 7))]) {
+    const [texts, faults] = [listTexts(), session.commands.length];
+    const before = JSON.stringify(session.toScenario());
+    const { revision } = session;
+    await editDemoAtRandom(app, random, how);
+    expect(listTexts()).toEqual(how === 0 ? [...texts, `Remark ${texts.length}`] : texts);
+    // Only Remove removes a fault, and only one.
+    expect(session.commands.length).toBeGreaterThanOrEqual(faults - (how > 4 ? 1 : 0));
+    if (session.revision === revision) expect(JSON.stringify(session.toScenario())).toBe(before);
+    else versions.push(describe(session));
+    const link = await loadScenarioLink(await createRunLink(session.toScenario()));
+    const reopened = await openScenarioDocument(requireValue(link).scenario);
+    expect(describe(reopened)).toEqual(versions.at(-1));
+  }
+  for (const version of versions.toReversed().slice(1)) {
+    controls.undo();
+    expect(describe(session)).toEqual(version);
   }
 });
 
