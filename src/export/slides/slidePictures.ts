@@ -30,7 +30,7 @@ const enlarge = ({ width, height }: Frame, scale: number): Pick<Frame, 'width' |
   height: height * scale,
 });
 
-/** True if the cluster view has panels or logs beside its nodes, which a diagram would crowd. */
+/** True if the cluster view has a service, a workload or replicas beside its nodes, which a diagram would crowd. */
 export const needsWholeWidth = ({
   scenario,
   algorithm,

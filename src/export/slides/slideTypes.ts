@@ -33,6 +33,8 @@ export interface DeckSlide {
   /** A URL's fragment while the deck is built, and then the whole URL. */
   readonly link: string;
   readonly notes: string;
+  /** Matters only if the links are included. */
+  readonly linkWarning?: string;
 }
 
 export interface Deck {

@@ -84,12 +84,14 @@ function SlidesForm({ source }: { readonly source: SlideSource }): ReactNode {
       onChange={(isOn) => setIncluded({ ...included, [key]: isOn })}
     />
   );
+  const linkWarnings = included.hasLinks ? slides.flatMap((one) => one.linkWarning ?? []) : [];
+  const warnings = [...new Set([...(deck?.warnings ?? []), ...linkWarnings])];
   const isPublic = findReachWarning() === null;
   const status = deck === null ? t('slides.building') : slides[0] ? null : t('slides.none');
   return (
     <div className="slides">
       <div className="slides__warnings" role="status">
-        {[...new Set(deck?.warnings)].map((warning) => (
+        {warnings.map((warning) => (
           <p key={warning} className="callout">
             {warning}
           </p>

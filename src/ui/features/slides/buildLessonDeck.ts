@@ -34,6 +34,7 @@ import type { DeckOptions } from './deckBuilding';
 import { createTitleSlide, mapInTimeSlices } from './deckBuilding';
 import type { SceneContent } from './sceneContents';
 import { listSceneContents, parseLessonText } from './sceneContents';
+import type { SlideLink } from './slideLinks';
 import { createSlideLink } from './slideLinks';
 
 export interface LessonSource {
@@ -106,13 +107,10 @@ export async function buildLessonDeck(
   const varies = hasVariants(template);
   const warnings = varies ? [t('slides.variant')] : [];
   const instance = { template, key: VARIANT_KEY, purpose: 'lesson' } as const;
-  const createLink = (runs: readonly Session[], at: number): string => {
+  const createLink = (runs: readonly Session[], at: number): SlideLink => {
     // The lesson's own link would open another variant.
-    if (fragment !== null && !varies) return getSceneUrl(fragment, at + 1);
-    if (scenes[at]!.textOnly) return '';
-    const link = createSlideLink(runs);
-    if (link.warning !== undefined) warnings.push(link.warning);
-    return link.fragment;
+    if (fragment !== null && !varies) return { link: getSceneUrl(fragment, at + 1) };
+    return scenes[at]!.textOnly ? { link: '' } : createSlideLink(runs);
   };
   const buildSlides = (playable: PlayableScene, at: number): readonly DeckSlide[] => {
     const { scene } = playable;
@@ -133,7 +131,7 @@ export async function buildLessonDeck(
         ...content,
         ...drawScene(playable, runs, content, showsDiagram),
         footer: getSectionTitleAt(scenes, at) || title,
-        link: createLink(runs, at),
+        ...createLink(runs, at),
       };
     });
     return [...section, ...slides];

@@ -105,15 +105,13 @@ export async function buildRunDeck(
     const caption =
       buildImageCaption(run, formatter, null).text || formatter.say(explainLeadershipStatus(run));
     const say = stops.find((stop) => stop.until === until)?.say ?? caption;
-    const { fragment, warning } = createSlideLink([run], comments);
-    if (warning !== undefined) warnings.push(warning);
     return {
       layout: 'Picture above text',
       title: describeStep(run),
       body: toParagraphs(say),
       pictures: drawStepPictures({ run, formatter, stage }, caption, hasDiagram),
       footer: title,
-      link: fragment,
+      ...createSlideLink([run], comments),
       notes: '',
     };
   };

@@ -1,15 +1,13 @@
 /** Builds the share link of a slide, which opens its runs at their playheads. */
 import i18next from 'i18next';
+import type { DeckSlide } from '../../../export/slides/slideTypes';
 import { RECOMMENDED_MAX_LINK_LENGTH } from '../../../scenario/limits';
 import type { Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
 import { encodeLinkForStudents } from '../../state/persistence/runLinkAndFileCodec';
 
-export interface SlideLink {
-  /** Empty if the run is too large. */
-  readonly fragment: string;
-  readonly warning?: string;
-}
+/** `link` is empty if the run is too large. */
+export type SlideLink = Pick<DeckSlide, 'link' | 'linkWarning'>;
 
 /** Adds `comments` to the first run, unless they make the link too long. */
 export function createSlideLink(
@@ -24,10 +22,13 @@ export function createSlideLink(
   };
   const fits = ({ length }: string): boolean => length > 0 && length <= RECOMMENDED_MAX_LINK_LENGTH;
   const whole = encode({ ...first!.scenario, ...(comments && { comments }) });
-  if (fits(whole)) return { fragment: whole };
+  if (fits(whole)) return { link: whole };
   const { comments: _, ...plain } = first!.scenario;
   const fragment = encode(plain);
-  if (fits(fragment)) return { fragment, warning: t('slides.linksWithoutComments') };
+  if (fits(fragment)) return { link: fragment, linkWarning: t('slides.linksWithoutComments') };
   const most = RECOMMENDED_MAX_LINK_LENGTH.toLocaleString('en');
-  return { fragment, warning: fragment ? t('slides.longLinks', { most }) : t('slides.noLinks') };
+  return {
+    link: fragment,
+    linkWarning: fragment ? t('slides.longLinks', { most }) : t('slides.noLinks'),
+  };
 }

@@ -127,14 +127,14 @@ describe('the slides of a run', () => {
       const comments = Array.from({ length: count }, (_, one) => ({
         say: Array.from({ length: 50 }, (_unused, at) => (1000 + 50 * one + at) ** 2).join(' '),
       }));
-      const { slides, warnings } = await buildDeck({ ...DEMO, commands: [], comments }, 'stops');
+      const { slides } = await buildDeck({ ...DEMO, commands: [], comments }, 'stops');
       const { document, at } = unwrap(decodeShareLink(slides[1]!.link));
-      return { comments: document['comments'], at, warnings };
+      return { comments: document['comments'], at, warning: slides[1]!.linkWarning };
     };
     const [short, long] = [await readLink(1), await readLink(12)];
-    expect(short).toMatchObject({ comments: { length: 1 }, warnings: [] });
-    const warnings = [slidesTexts['slides.linksWithoutComments']];
-    expect(long).toEqual({ comments: undefined, at: short.at, warnings });
+    expect(short).toMatchObject({ comments: { length: 1 }, warning: undefined });
+    const warning = slidesTexts['slides.linksWithoutComments'];
+    expect(long).toEqual({ comments: undefined, at: short.at, warning });
   });
 
   it('stops after 100 steps, and says so', async () => {
