@@ -292,14 +292,14 @@ class SessionImpl implements Session {
     this.moveHead(this.recorder.trace.countAt(targetUs), targetUs);
   }
 
-  act(action: CommandAction, roomUs = 0): UserActionResult {
+  act(action: CommandAction, roomUs = 0, keepsLater = false): UserActionResult {
     const { event, us } = this.head;
     const { kernel } = this.viewer;
     const before = this.version();
     const { kept, dropped: later } = splitCommandsAtEvent(this.commands, event);
     // A branch turns failure detection on before its first fault, so an earlier fault takes it along.
     const faults = later.filter(({ command }) => command.do !== 'detect');
-    const [following, dropped] = this.isOwnWork ? [faults, []] : [[], faults];
+    const [following, dropped] = keepsLater || this.isOwnWork ? [faults, []] : [[], faults];
     const keepsDetection = faults.length < later.length && action.do !== 'detect';
     const actions: CommandAction[] = keepsDetection ? [{ do: 'detect' }, action] : [action];
     const after = kernel.us === us ? kernel.instantCount : 0;

@@ -136,10 +136,11 @@ export interface Session extends RunView {
   /** Moves the playhead to `us`, simulating further if needed, within the run limits. */
   seekUs(us: Micros): void;
   /**
-   * Executes a command at the playhead. Later manual commands are dropped, unless the run `isOwnWork`.
+   * Executes a command at the playhead. Later manual commands are dropped, unless `keepsLater` is set
+   * or the run `isOwnWork`.
    * A time limit that leaves less than `roomUs` is moved, in the same undo step.
    */
-  act(action: CommandAction, roomUs?: Micros): UserActionResult;
+  act(action: CommandAction, roomUs?: Micros, keepsLater?: boolean): UserActionResult;
   /**
    * The later manual commands that the last `act` dropped. Cleared by any other change to the run.
    */

@@ -209,6 +209,19 @@ it('gives a new fault to a separate scene of the same run, unless the author tak
   expect(getScenes()).toEqual(scenes);
 });
 
+it('keeps a later fault when an earlier one is added', async () => {
+  const { tab, getScenes, choose } = await turnIntoLesson();
+  for (const [at, node] of [
+    [4, 'n3'],
+    [2, 'n1'],
+  ] as const) {
+    await choose(tab, at);
+    await finish(tab.app.controls.act({ do: 'crash', node }));
+  }
+  const { commands = [] } = getScenes()[0]!.scenario as Scenario;
+  expect(commands.slice(3)).toMatchObject([{ node: 'n1' }, { node: 'n3' }]);
+});
+
 it('leaves the scenes alone while the editor is closed, and in another run', async () => {
   const { tab, getScenes, choose } = await turnIntoLesson();
   const scenes = getScenes();

@@ -158,7 +158,8 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
   const runCommand = (command: CommandAction, then?: () => void): UserActionResult | null => {
     const branch = ports.redirect?.(command);
     if (branch !== undefined) return branch.act(command, then);
-    const acted = session.act(command, ports.getRoomUs?.(command));
+    // A fault that was dropped from the run would be lost to the lesson's scenes too.
+    const acted = session.act(command, ports.getRoomUs?.(command), guide.getState().collectsScenes);
     undoManager.recordRunChange();
     const { afterFault } = guide.getState();
     if (afterFault === 'pause') stores.player.setState({ playing: false });
