@@ -122,6 +122,13 @@ export type StoredGuideLayer = (below: never) => GuideOf<never>;
 export interface GuideReader {
   readonly getState: () => Pick<
     GuideOf<never>,
-    'audience' | 'answered' | 'isAsking' | 'isSilent' | 'ownsRun' | 'isOpening' | 'afterFault'
+    | 'audience'
+    | 'answered'
+    | 'isAsking'
+    | 'isSilent'
+    | 'ownsRun'
+    | 'isOpening'
+    | 'afterFault'
+    | 'collectsScenes'
   >;
 }
