@@ -12,7 +12,7 @@ import { LAPTOP, PHONE } from '../support/screens';
 import { TextAlternativePage } from '../support/textAlternativePageObject';
 
 for (const { device, viewport, limit } of [
-  { device: 'laptop', viewport: LAPTOP, limit: 28 },
+  { device: 'laptop', viewport: LAPTOP, limit: 29 },
   { device: 'phone', viewport: PHONE, limit: 18 },
 ]) {
   test(

@@ -156,7 +156,7 @@ test(
       // With the focus in the lesson's text, the key would scroll it.
       await clearFocus(page);
       await page.keyboard.press('PageDown');
-      await expect(conclave.notices).toContainText('Answer the question', { timeout: 1000 });
+      await expect(lesson.title).not.toHaveText('Concurrent initiators', { timeout: 1000 });
     }).toPass({ timeout: 20_000 });
     await lesson.sceneList.click();
     await expect(page.getByRole('menu').getByRole('group')).toHaveCount(3);

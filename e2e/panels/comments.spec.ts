@@ -31,7 +31,7 @@ test('a comment is written, survives an edit, and is shown in an embed', async (
     await steps.button('Comment').click();
     await page.keyboard.type(SAY);
     await expectNoAxeViolations(page, 'a comment’s field');
-    await conclave.caption.click();
+    await steps.currentRow.click();
     await expect(conclave.caption).toHaveText(SAY);
     await expect(steps.currentRow).toHaveAccessibleDescription(SAY);
   });

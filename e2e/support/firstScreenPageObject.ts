@@ -121,7 +121,7 @@ export class FirstScreen {
     const { page } = conclave;
     const labels: string[] = [];
     const readLastMenu = async (): Promise<void> => {
-      await expect(menus.last().locator('[slot=label]').first()).toBeInViewport({ ratio: 1 });
+      await expect(menus.last().locator('[role^=menuitem]').first()).toBeInViewport({ ratio: 1 });
       labels.push(...(await menus.last().locator('[slot=label]').allTextContents()));
     };
     const readWithSubmenus = async (): Promise<void> => {

@@ -122,6 +122,7 @@ export const TOOL_PAGE_ACTIONS = {
     words: 'Add to lesson as a scene that starts at the playhead',
     keys: ['Shift+l'],
     go: (app) => app.modes.openLessonEditor(app, 'add'),
+    unlisted: true,
   },
   notes: {
     group: 'page',
