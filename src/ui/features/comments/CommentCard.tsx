@@ -37,7 +37,7 @@ export function CommentCard({ edited }: { readonly edited: EditedComment }): Rea
     else if (say !== '') attachComment(app, edited.event, say);
   };
   const moveTo = (event: number): void => {
-    if (attachComment(app, event, say, placed!.index)) close();
+    if (attachComment(app, event, say, placed?.index)) close();
   };
   const startMoving = (): void => {
     save();
