@@ -54,7 +54,7 @@ describe('files', () => {
 
   it('belong to a known module', () => {
     const modules =
-      'lib|engine|algorithms|workloads|properties|scenario|programs|diagnosis|assignments|grading|session|measure|sdk|experiments|fuzz|tests|narration|drawing|render|export|lessons|i18n|styles|ui/(lib|components|state|features/[^/]+|pages/(simulate|learn|code|teach)|app)|cli';
+      'lib|engine|algorithms|workloads|properties|scenario|programs|diagnosis|assignments|grading|session|measure|sdk|experiments|fuzz|tests|narration|comments|drawing|render|export|lessons|i18n|styles|ui/(lib|components|state|features/[^/]+|pages/(simulate|learn|code|teach)|app)|cli';
     const known = new RegExp(
       `^src/((${modules})/|main\\.tsx$|ui/README\\.md$|[\\w-]+\\.(css|html|d\\.ts|test\\.ts)$)`,
     );
