@@ -86,9 +86,9 @@ export function listMatchingNodes(
 
 /** Returns the nth match, or else the last one. */
 function takeNth(matches: Iterable<number>, nth: number): { event: number; isNth: boolean } | null {
-  let [count, last] = [0, -1];
-  for (last of matches) if (++count === nth) break;
-  return count === 0 ? null : { event: last, isNth: count === nth };
+  const found: number[] = [];
+  for (const event of matches) if (found.push(event) === nth) break;
+  return found.length === 0 ? null : { event: found.at(-1)!, isNth: found.length === nth };
 }
 
 type Place = Pick<PlacedComment, 'state' | 'first' | 'until' | 'us'>;

@@ -19,6 +19,7 @@ const STILL_ELEMENTS = [
   '.act-menu__title',
   '.answer-field__option',
   '.choice',
+  '.dialog--slides',
   '.dialog--solution',
   '.dialog--worksheet',
   '.exercise-sheet',
