@@ -112,6 +112,7 @@ interface Diagram {
 function drawDiagram(
   { run, formatter, steps, end, messages }: Omit<Figure, 'title' | 'outcome' | 'exceeded'>,
   frame: RowFrame,
+  headsAt = steps[0]!.first,
 ): Diagram {
   const lanesWidth = frame.left - GAP;
   const lastBand = findBand(run, steps.at(-1)!.until, end);
@@ -140,7 +141,7 @@ function drawDiagram(
   const blocks = [
     {
       height: LANE_HEADS_HEIGHT,
-      drawn: <LaneHeads heads={layoutLaneHeads(run, lanesWidth, steps[0]!.first)} />,
+      drawn: <LaneHeads heads={layoutLaneHeads(run, lanesWidth, headsAt)} />,
     },
     drawDivider(frame.width, 0),
     { height, drawn: body },
@@ -251,7 +252,9 @@ export function drawLatestSteps(
       run,
       steps.flatMap((step) => step.events),
     );
-    const diagram = drawDiagram({ run, formatter, steps, messages, end: run.playhead }, frame);
+    // The nodes' heads agree with the cluster beside them.
+    const end = run.playhead;
+    const diagram = drawDiagram({ run, formatter, steps, messages, end }, frame, end.event);
     const note = drawParagraph(formatCrowdedNote(diagram.layout, formatter), NOTE, width);
     const stack = stackBlocks([...diagram.blocks, note]);
     if (stack.height > height) break;

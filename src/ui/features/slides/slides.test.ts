@@ -2,9 +2,11 @@
 import { strFromU8, unzipSync } from 'fflate';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { createExportTextFormatter } from '../../../export/exportTextFormatter';
 import { writePowerPointFile } from '../../../export/slides/powerPointFile';
-import { placeTexts, toParagraphs } from '../../../export/slides/slideLayouts';
+import { PICTURE_FRAMES, placeTexts, toParagraphs } from '../../../export/slides/slideLayouts';
 import type { Deck } from '../../../export/slides/slideTypes';
+import { drawLatestSteps } from '../../../export/steps/stepsImage';
 import { compareTexts } from '../../../i18n/en/compare';
 import { initialPageTexts } from '../../../i18n/en/initialPage';
 import { slidesTexts } from '../../../i18n/en/slides';
@@ -119,6 +121,16 @@ describe('the slides of a run', () => {
       ['The network heals', expect.stringContaining('heals')],
     ]);
     expect(deck.warnings).toEqual([expect.stringContaining('“Never.” is left out')]);
+  });
+
+  it('draws the diagram’s heads as the nodes are at the slide’s step', async () => {
+    const run = createSession(DEMO, (await loadAlgorithmWithProperties('bully'))!);
+    run.seekUs(2_500_000);
+    const formatter = createExportTextFormatter(run);
+    const { shape } = drawLatestSteps(run, formatter, PICTURE_FRAMES.diagram)!;
+    const isLeader = ({ attribs }: { attribs: Record<string, string> }) =>
+      /seq__head--(leads|claims)/.test(attribs['class'] ?? '');
+    expect(DomUtils.findAll(isLeader, [shape])).toHaveLength(2);
   });
 
   it('keeps the comments in its links, up to 2,000 characters', async () => {
