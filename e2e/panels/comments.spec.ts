@@ -31,7 +31,9 @@ test('a comment is written, survives an edit, and is shown in an embed', async (
     await steps.button('Comment').click();
     await page.keyboard.type(SAY);
     await expectNoAxeViolations(page, 'a comment’s field');
-    await steps.currentRow.click();
+    await steps.rows.filter({ hasText: 'Partition' }).click();
+    await expect(steps.currentRow).toContainText('Partition');
+    await steps.rows.filter({ hasText: 'takes over' }).click();
     await expect(conclave.caption).toHaveText(SAY);
     await expect(steps.currentRow).toHaveAccessibleDescription(SAY);
   });
@@ -46,6 +48,27 @@ test('a comment is written, survives an edit, and is shown in an embed', async (
     await expectNoAxeViolations(page, 'a flagged comment');
     await steps.button('Keep here').click();
     await expect(flag).toBeHidden();
+  });
+
+  await test.step('rewriting it clears the flag too', async () => {
+    await conclave.undo.click();
+    await flag.click();
+    await field.fill('Rewritten');
+    await field.press('Enter');
+    await expect(flag).toBeHidden();
+    await steps.button('Edit comment').click();
+    await field.fill(SAY);
+    await steps.button('Done').click();
+  });
+
+  await test.step('a saved run lists it before it has been played', async () => {
+    await steps.list.press('Home');
+    await expect(conclave.caption).not.toHaveText(SAY);
+    await conclave.waitForUrlPosition();
+    await page.reload();
+    await steps.open();
+    await expect(steps.list.getByText(SAY)).toBeAttached();
+    await steps.rows.filter({ hasText: 'takes over' }).click();
   });
 
   await test.step('move it, delete it, and undo that', async () => {

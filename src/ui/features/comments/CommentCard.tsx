@@ -16,6 +16,18 @@ import { attachComment, rewriteComment, tidyComment } from './editComments';
 /** The count of characters appears only near the limit. */
 const FEW_CHARACTERS = 80;
 
+/** Saving moves the rows, so it waits until a click that has begun has its target. */
+function afterPress(run: () => void): void {
+  if (document.querySelector(':active') === null) return run();
+  const done = new AbortController();
+  const finish = (): void => {
+    done.abort();
+    run();
+  };
+  for (const type of ['pointerup', 'pointercancel', 'mouseup'])
+    window.addEventListener(type, finish, { capture: true, signal: done.signal });
+}
+
 export function CommentCard({ edited }: { readonly edited: EditedComment }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
@@ -33,6 +45,9 @@ export function CommentCard({ edited }: { readonly edited: EditedComment }): Rea
     if (keepsFocus) requestStepsFocus(stores.steps);
   };
   const save = (): void => {
+    // Whoever rewrites a flagged comment has checked it.
+    const isChecked = placed && placed.state !== 'found' && ![placed.comment.say, ''].includes(say);
+    if (isChecked && attachComment(app, placed.until - 1, say, placed.index)) return;
     if (placed) rewriteComment(app, placed.index, say);
     else if (say !== '') attachComment(app, edited.event, say);
   };
@@ -64,7 +79,7 @@ export function CommentCard({ edited }: { readonly edited: EditedComment }): Rea
       onBlur={({ currentTarget, relatedTarget }) => {
         // The field keeps the focus while another window is in front.
         const focused = relatedTarget ?? document.activeElement;
-        if (!currentTarget.contains(focused)) close(save, false);
+        if (!currentTarget.contains(focused)) afterPress(() => close(save, false));
       }}
       onKeyDown={(event) => {
         const isEnter = event.key === 'Enter' && event.target instanceof HTMLTextAreaElement;

@@ -68,7 +68,9 @@ export function StepsPanel(): ReactNode {
   const hidesFuture =
     useGuide(({ getLastShownUs }) => getLastShownUs)(session) <= session.playhead.us;
   const isEditing = editedCommand !== null || editedComment !== null;
-  const reached = Math.max(session.furthestPlayed, isEditing ? reachLastEditable(app) : 0);
+  // A reopened demo would look as if its faults and comments were gone.
+  const showsAll = isEditing || (session.savedAs !== null && !hidesFuture);
+  const reached = Math.max(session.furthestPlayed, showsAll ? reachLastEditable(app) : 0);
   const until = hidesFuture ? session.playhead.event : reached;
   const { event, step } = useFocus(until);
   const [isFilterOpen, setFilterOpen] = useState(filter !== NO_STEP_FILTER);
