@@ -27,7 +27,7 @@ test('finds commands, and Enter runs the highlighted one', FULL, async ({ page }
       ['cut off n2', /^Isolate n2/],
       ['wipe n2', /^n2: Crash and wipe disk/],
       ['many runs', /^Run many times/],
-      ['slides', /^Export/],
+      ['slides', /^Slides/],
       ['shortcuts', /^Show keyboard shortcuts/],
       ['next leader', /next leader/],
     ] as const) {

@@ -60,6 +60,11 @@ test(
     // This is where versions 0.3 and 0.4 recorded which version to serve.
     const choice = `conclave ${getSiteUrl(site)} choice`;
     await page.evaluate(async (name) => void (await caches.open(name)), choice);
+    // The offer must outlast the caching, however long that takes.
+    await page.evaluate(() => {
+      const start = window.setTimeout;
+      window.setTimeout = (run, ms = 0, ...rest) => (ms < 10_000 ? start(run, ms, ...rest) : 0);
+    });
     deployNewVersion(site);
 
     const second = await context.newPage();

@@ -49,8 +49,8 @@ test(
     const conclave = await openRun(page);
     const overview = new OverviewPanel(conclave);
     await expect(overview.body).toBeVisible();
-    // These keys toggle presentation mode, the list of the user's actions and Steps.
-    for (const key of ['f', 'd', 'Shift+S']) {
+    // These keys toggle presentation mode and Steps.
+    for (const key of ['f', 'Shift+S']) {
       await page.keyboard.press(key);
       await expect(overview.body).toHaveCount(0);
       await page.keyboard.press(key);

@@ -81,7 +81,7 @@ test('Code shows only a program’s run, answers shortcuts, and hands the run to
   await editor.open();
   await expect(editor.runPane).toContainText('Press Run');
   await expect(conclave.stage).toHaveCount(0);
-  await modes.runCommand('Edit faults');
+  await modes.runCommand('Edit, move, remove or schedule faults');
   await conclave.expectPage('Simulate');
   await expect(conclave.details).toContainText('Schedule a new fault');
   await editor.open();
@@ -96,7 +96,7 @@ test('Code shows only a program’s run, answers shortcuts, and hands the run to
   await conclave.expectLeader('n2');
   await editor.openTab('State');
   await expect(editor.runPane.getByRole('tabpanel')).toContainText('leader');
-  await modes.runCommand('Edit faults');
+  await modes.runCommand('Edit, move, remove or schedule faults');
   await expect(page.getByRole('region', { name: 'Edit faults' })).toBeVisible();
   await editor.openInSimulate.click();
   await conclave.expectPage('Simulate');
