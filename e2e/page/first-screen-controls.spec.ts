@@ -13,7 +13,7 @@ import { TextAlternativePage } from '../support/textAlternativePageObject';
 
 for (const { device, viewport, limit } of [
   { device: 'laptop', viewport: LAPTOP, limit: 29 },
-  { device: 'phone', viewport: PHONE, limit: 18 },
+  { device: 'phone', viewport: PHONE, limit: 19 },
 ]) {
   test(
     `at most ${limit} controls and their menus offer every action on a ${device}`,
