@@ -29,6 +29,10 @@ test('steps through a counterexample, with the bug and with the correct rule', a
   const total = await explanation.steps.getByRole('listitem').count();
   await expect(position).toHaveText(`Step ${total} of ${total}`);
   await expect(explanation.markers).toHaveCount(total - 1);
+  const tops = await explanation.markers.evaluateAll((all) =>
+    all.map((one) => Math.round(one.getBoundingClientRect().y / 10)),
+  );
+  expect(new Set(tops).size, 'each mark is in its own row').toBe(total - 1);
   await expect(explanation.arrows).toHaveCount(4);
   await expect(explanation.steps.getByRole('listitem').first()).toContainText(/1\. .*RequestVote/);
   expect((await explanation.cluster.boundingBox())?.height).toBeGreaterThanOrEqual(360);

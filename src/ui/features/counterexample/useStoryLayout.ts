@@ -24,8 +24,6 @@ export function useStoryLayout(
   return useMemo(() => {
     if (!boxes?.width || boxes.byKey.size !== diagram.steps.length + 1) return null;
     const ys = [...boxes.byKey.values()].map(({ top, bottom }) => (top + bottom) / 2);
-    // Rows that have not been laid out yet are all in one place.
-    if (ys.some((y, at) => y === ys[at - 1])) return null;
     const places = diagram.steps.map((_, at) => ({
       top: ys[at]! - BETWEEN_STEPS,
       y: ys[at]!,

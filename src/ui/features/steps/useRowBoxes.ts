@@ -20,11 +20,18 @@ interface RowBox {
   readonly end: number;
 }
 
-function measureRow(row: HTMLElement, scale: number): RowBox {
+/** A row may be inside a positioned element. */
+function getTop(element: HTMLElement, sheet: HTMLElement): number {
+  const parent = element.offsetParent as HTMLElement | null;
+  const isNested = parent !== sheet && sheet.contains(parent);
+  return element.offsetTop + (isNested ? getTop(parent!, sheet) : 0);
+}
+
+function measureRow(row: HTMLElement, sheet: HTMLElement, scale: number): RowBox {
   const next = row.nextElementSibling as HTMLElement | null;
-  const getBottom = (one: HTMLElement): number => (one.offsetTop + one.offsetHeight) / scale;
+  const getBottom = (one: HTMLElement): number => (getTop(one, sheet) + one.offsetHeight) / scale;
   const end = getBottom(next?.matches('.steps__comment') ? next : row);
-  return { top: row.offsetTop / scale, bottom: getBottom(row), end };
+  return { top: getTop(row, sheet) / scale, bottom: getBottom(row), end };
 }
 
 function measure(sheet: HTMLElement, lanes: string): RowBoxes {
@@ -34,7 +41,7 @@ function measure(sheet: HTMLElement, lanes: string): RowBoxes {
     scale,
     width: (sheet.querySelector<HTMLElement>(lanes)?.offsetWidth ?? 0) / scale,
     height: sheet.offsetHeight / scale,
-    byKey: new Map(rows.map((row) => [row.dataset['row'] ?? '', measureRow(row, scale)])),
+    byKey: new Map(rows.map((row) => [row.dataset['row'] ?? '', measureRow(row, sheet, scale)])),
   };
 }
 
