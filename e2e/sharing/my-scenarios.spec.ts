@@ -65,7 +65,9 @@ test('two tabs and full storage lose nothing', FULL, async ({ page, context }) =
   await fillStorage(page);
   await mine.rename('Demo (copy)', 'A name that needs more space');
   await expect(mine.status).toHaveText('Not saved: save as a file');
+  await expect.poll(() => conclave.getLinkInUrl()?.document['name']).toMatch(/^A name/);
   expect(await reloadWithPrompt(page)).toBe(true);
+  await expect(mine.status).toHaveText('Not saved: save as a file');
   const download = page.waitForEvent('download');
   await conclave.button('Not saved: save as a file').click();
   await download;
