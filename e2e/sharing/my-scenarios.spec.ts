@@ -48,9 +48,17 @@ test('two tabs and full storage lose nothing', FULL, async ({ page, context }) =
   const conclave = await openRun(page);
   const mine = new MyScenarios(conclave);
   await conclave.button('Crash leader').click();
-  await conclave.button('Name this run').press('Enter');
-  await mine.nameField.fill('Demo');
-  await mine.nameField.press('Enter');
+  await test.step('keys that are typed before the field has loaded are part of the name', async () => {
+    let release = (): void => undefined;
+    const held = new Promise<void>((resolve) => (release = resolve));
+    await page.route('**/ScenarioName-*', (route) => held.then(() => route.continue()));
+    await conclave.button('Name this run').press('Enter');
+    await page.keyboard.type('Dem');
+    release();
+    await expect(mine.nameField).toHaveAttribute('placeholder');
+    await page.keyboard.type('o\n');
+    await page.unrouteAll();
+  });
   await expect(conclave.button('Demo')).toBeFocused();
 
   const other = await openRun(await context.newPage());

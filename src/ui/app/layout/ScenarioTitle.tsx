@@ -38,6 +38,7 @@ export function ScenarioTitle(): ReactNode {
   const isFirstScreen = useIsFirstScreen();
   const isUntouched = useStore(stores.player, () => isFirstScreen && !session.canUndo);
   const [isNaming, setNaming] = useState(false);
+  const typed = useRef('');
   const nameButton = useRef<HTMLButtonElement>(null);
   const lesson = useStore(getLessonStore(app), ({ active }) => active);
   const { heading: name, tab } = getPageTitles(session.scenario, lesson);
@@ -61,7 +62,10 @@ export function ScenarioTitle(): ReactNode {
   const hasDescription = lesson === null && Boolean(about || notes || watch?.length);
   const canName = app === app.router.apps.simulate && comparison === null && !isUntouched;
   const isRenamedByTitle = canName && name !== undefined && !hasDescription;
-  const startNaming = (): void => setNaming(true);
+  const startNaming = (): void => {
+    typed.current = '';
+    setNaming(true);
+  };
   const stopNaming = (byKey: boolean): void => {
     if (!byKey) return setNaming(false);
     flushSync(() => setNaming(false));
@@ -80,8 +84,18 @@ export function ScenarioTitle(): ReactNode {
     return (
       <>
         {hiddenHeading}
-        <LazyBoundary>
-          <LazyNameField onClose={stopNaming} />
+        {/* Until the field has loaded, the keys must not act as shortcuts. */}
+        <LazyBoundary
+          fallback={
+            <input
+              autoFocus
+              className="field"
+              aria-label={t('title.name')}
+              onChange={({ target }) => (typed.current = target.value)}
+            />
+          }
+        >
+          <LazyNameField typed={typed} onClose={stopNaming} />
         </LazyBoundary>
       </>
     );

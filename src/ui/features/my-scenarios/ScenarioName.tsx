@@ -1,6 +1,6 @@
 /** The parts of the top bar's title that load on demand: the field for the name, and whether the run is saved. */
 import { Check, History, Save, TriangleAlert } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { ReactNode, RefObject } from 'react';
 import { useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -17,12 +17,20 @@ import { CommentsToCheck } from '../comments/CommentsToCheck';
 import { openSavedScenario } from './scenarioActions';
 import './scenarioName.css';
 
-/** `onClose` is told whether a key closed the field, so that the focus needs a new place. */
-export function NameField({ onClose }: { readonly onClose: (byKey: boolean) => void }): ReactNode {
+interface NameFieldProps {
+  /** What the user typed while this code was loading. */
+  readonly typed: RefObject<string>;
+  /** Is told whether a key closed the field, so that the focus needs a new place. */
+  readonly onClose: (byKey: boolean) => void;
+}
+
+export function NameField({ typed: early, onClose }: NameFieldProps): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { scenario, savedAs } = app.session;
-  const [text, setText] = useState(scenario.name ?? '');
+  const [text, setText] = useState(
+    () => early.current.slice(0, MAX_LABEL_CODE_POINTS) || (scenario.name ?? ''),
+  );
   const isClosed = useRef(false);
   const fallback = getNameOrDefault(scenario);
   const close = (how: 'Enter' | 'Escape' | 'blur'): void => {
@@ -48,7 +56,7 @@ export function NameField({ onClose }: { readonly onClose: (byKey: boolean) => v
       placeholder={fallback}
       value={text}
       onChange={setText}
-      onFocus={({ target }) => target.select()}
+      onFocus={({ target }) => target.setSelectionRange(early.current.length, text.length)}
       onBlur={() => close('blur')}
       onKeyDown={(event) => {
         const { key, nativeEvent } = event;
