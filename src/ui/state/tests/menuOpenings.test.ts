@@ -19,7 +19,7 @@ const formatElection = ({ rows, seconds }: Election): string =>
 it.for(menuEntries)('opens $id', async (entry) => {
   const opening = await measureOpening(entry);
   const { first, failover, leftovers } = opening;
-  if (process.env['SHOW_STEPS']) console.log(entry.id, opening);
+  if (process.env['SHOW_STEPS']) process.stdout.write(`${JSON.stringify(opening, null, 2)}\n`);
   const cells = [entry.name, formatElection(first), formatElection(failover), leftovers.length];
   const row = `| ${cells.join(' | ')} |`;
   const documented = new RegExp(`^\\| ${entry.name} \\|.*$`, 'm');
