@@ -64,6 +64,20 @@ const VARIANT_SHORTCUTS: { readonly [group: string]: readonly CatalogEntry[] } =
   ],
 };
 
+/**
+ * The parameters with which an entry opens on one clean election, by entry ID. Unlike the entry's own,
+ * they do not identify it: a run without them still belongs to the entry.
+ */
+const OPENINGS: { readonly [id: string]: AlgorithmSetup['params'] } = {
+  // Coordination services.
+};
+
+/** Returns what choosing the entry writes into a scenario with realistic timing. */
+export function getOpeningSetup({ id, algorithm, params }: AlgorithmEntry): AlgorithmSetup {
+  const all = { ...params, ...OPENINGS[id] };
+  return Object.keys(all).length > 0 ? { algorithm, params: all } : { algorithm };
+}
+
 export interface AlgorithmGroup {
   readonly name: string;
   readonly algorithms: readonly CatalogEntry[];

@@ -1,5 +1,5 @@
 /** What choosing an entry of the algorithm menu does. */
-import { findEntryForVariant } from '../../../scenario/library/algorithmCatalog';
+import { findEntryForVariant, getOpeningSetup } from '../../../scenario/library/algorithmCatalog';
 import type { AlgorithmEntry } from '../../../scenario/library/algorithmEntries';
 import { getEntryOf, hasSetup } from '../../../scenario/library/algorithmEntries';
 import type { App } from '../context/appContext';
@@ -16,5 +16,5 @@ export function chooseAlgorithm(app: App, entry: AlgorithmEntry): void {
   const main = getMainApp(app);
   if (getChosenEntryId(main) === entry.id && hasSetup(main.session.scenario, entry))
     app.controls.replay();
-  else main.controls.edit({ algorithm: entry.algorithm, params: entry.params });
+  else main.controls.edit(getOpeningSetup(entry));
 }

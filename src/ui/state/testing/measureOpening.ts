@@ -3,6 +3,7 @@ import { hasPrimary, listCrowned } from '../../../measure/clusterStatus';
 import { getStatusAfter } from '../../../measure/statusHistory';
 import { describeRow, formatRow } from '../../../narration/steps/rowText';
 import { listSteps } from '../../../narration/steps/stepList';
+import { getOpeningSetup } from '../../../scenario/library/algorithmCatalog';
 import type { AlgorithmEntry } from '../../../scenario/library/algorithmEntries';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import type { Session } from '../../../session/types';
@@ -37,12 +38,12 @@ function hasCrown(run: Session): boolean {
 
 /** `change` is made before the entry is chosen. */
 export async function measureOpening(
-  { algorithm, params }: AlgorithmEntry,
+  entry: AlgorithmEntry,
   change: Pick<ScenarioEdit, 'seed' | 'nodes'> = {},
 ): Promise<Opening> {
   const before = await editScenarioAndTopology(DEFAULT_SCENARIO, change);
   const run = await openScenarioDocument(
-    await editScenarioAndTopology(before, { algorithm, params }),
+    await editScenarioAndTopology(before, getOpeningSetup(entry)),
   );
   const { play, player } = playOnFakeClock(run);
   const listSince = (event: number) => listSteps(run, event, run.playhead.event);
