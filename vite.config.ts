@@ -99,10 +99,10 @@ const CHUNK_GROUPS = [
     test: /catalog[\\/]syllabus|thumbnails[\\/]Thumbnail|classifyScenario|algorithmCatalog/,
   },
   { name: 'links', test: /runLinkAndFileCodec/ },
-  // The helpers that most algorithms use.
+  // What the default run needs. It includes the helpers that most algorithms use.
   {
-    name: 'sdk',
-    test: /[\\/](define(Algorithm|Layer|Property)|ruleTable|step(Predicates|Accessors)|milliseconds)\.ts$/,
+    name: 'default-run',
+    test: /[\\/](algorithms[\\/]raft[\\/](properties[\\/])?index|engineSelfChecks)\.ts$/,
   },
 ];
 
