@@ -2,6 +2,7 @@
 import type { Command, EventCondition } from '../engine/protocol';
 import { countStartupEvents } from '../lib/countStartupEvents';
 import { MAX_SENTENCE_CODE_POINTS } from '../scenario/limits';
+import { hasRandomTarget } from '../scenario/commandKey';
 import type { ScenarioComment } from '../scenario/types';
 import { findHighlightEvent } from '../session/goals/findHighlightEvent';
 import type { CommandRecord, RunAnnotations, RunView, Session } from '../session/types';
@@ -29,9 +30,8 @@ function findId(run: RunView, { command, index }: CommandRecord): string | null 
     ...(run.scenario.comments ?? []).map(({ after }) => after),
   ]);
   if (!taken.has(`#${index}`)) return `#${index}`;
-  const isRandom = /"(any|follower)"/.test(JSON.stringify(command));
   const isTarget = JSON.stringify(run.commands).includes(`"target:${index}`);
-  if (isRandom || isTarget || typeof command.atMs !== 'number') return null;
+  if (hasRandomTarget(command) || isTarget || typeof command.atMs !== 'number') return null;
   let number = 1;
   while (taken.has(`c${number}`)) number++;
   return `c${number}`;

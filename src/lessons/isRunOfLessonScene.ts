@@ -2,6 +2,7 @@
  * Checks that a student's submitted run is the lesson's own scenario with only user commands added.
  */
 import type { Command } from '../engine/protocol';
+import { omitTexts } from '../scenario/scenarioTexts';
 import type { Scenario } from '../scenario/types';
 
 /**
@@ -9,8 +10,7 @@ import type { Scenario } from '../scenario/types';
  * so equal setups produce equal strings.
  */
 function serializeSetup(scenario: Scenario): string {
-  const { commands: _, name: _name, about: _about, notes: _notes, ...rest } = scenario;
-  const { watch: _watch, view: _view, point: _point, ...setUp } = rest;
+  const { commands: _commands, view: _view, ...setUp } = omitTexts(scenario);
   return JSON.stringify(setUp);
 }
 

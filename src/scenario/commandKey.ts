@@ -9,3 +9,7 @@ export const withFixedKey = (command: Command, index: number): Command => ({
   id: `#${index}`,
   ...command,
 });
+
+/** Such a command draws its node from the random stream of its key. */
+export const hasRandomTarget = (command: Command): boolean =>
+  /"(any|follower)"/.test(JSON.stringify(command));

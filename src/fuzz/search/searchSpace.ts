@@ -5,6 +5,7 @@ import { removeNode } from '../../scenario/editing/removeNode';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import type { Scenario } from '../../scenario/types';
 import { validateScenario } from '../../scenario/validation/validateScenario';
+import { omitTexts } from '../../scenario/scenarioTexts';
 import { MIN_SHRUNK_NODES } from '../shrink/reductions';
 import type { SearchFault } from './searchFaults';
 import { getTimeScale } from './timeScale';
@@ -39,8 +40,7 @@ function mapValues<T>(byName: Readonly<Record<string, T>>, map: (one: T) => T): 
 
 /** Returns the scenario's settings without its script, its texts, and faults that are not allowed. */
 export function getSearchSettings(scenario: Scenario, faults: readonly SearchFault[]): Scenario {
-  const { name: _name, about: _about, notes: _notes, watch: _watch, ...withoutTexts } = scenario;
-  const { point: _point, comments: _comments, view: _view, ...script } = withoutTexts;
+  const { view: _view, ...script } = omitTexts(scenario);
   const { commands = [], untilMs: _until, shiftMs: _shift, ...settings } = script;
   const filterLink = <T extends NetworkLinkSettings>(link: T): T => ({
     ...link,

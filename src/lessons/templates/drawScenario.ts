@@ -9,6 +9,7 @@ import { listStarters } from '../../scenario/exercise/exerciseScenario';
 import { getCandidateIds } from '../../scenario/expandNodeList';
 import { isRandomTopology } from '../../scenario/getTopologySpec';
 import { swapNodesInCommands, swapNodesInScenarioSetup } from '../../scenario/editing/swapNodes';
+import { omitTexts } from '../../scenario/scenarioTexts';
 import type { ExerciseDefinition, Scenario } from '../../scenario/types';
 import type { PlayableScene } from '../readLesson';
 import type { SceneTemplate } from '../types';
@@ -46,7 +47,7 @@ function removeDrawnParts(
     ...(vary.down !== undefined && { down: down.filter((id) => id === leader) }),
   };
   return {
-    ...omit(base, ['name', 'about', 'notes', 'point', 'watch', 'comments', 'view']),
+    ...omit(omitTexts(base), ['view']),
     // A leader, terms and votes belong to the history that produced the base's logs.
     initial: omit(initial, hasNewLogs ? ['logs', 'leader', 'terms', 'votedFor'] : []),
     params: omit(base.params ?? {}, [hasNewStarters && definition?.startersParam]),

@@ -1,5 +1,6 @@
 /** Derives the key of a student's instances, and the hash that tells instances apart. */
 import { hashText } from '../../lib/rollingHash';
+import { omitTexts } from '../../scenario/scenarioTexts';
 import type { Scenario } from '../../scenario/types';
 import type { Lesson, LessonScene } from '../types';
 
@@ -36,16 +37,7 @@ export function hashInstance(
   { ask, pool, title, textOnly }: LessonScene,
   scenario: Scenario,
 ): string {
-  const {
-    v: _v,
-    name: _name,
-    about: _about,
-    notes: _notes,
-    point: _point,
-    watch: _watch,
-    view: _view,
-    ...run
-  } = scenario;
+  const { v: _v, view: _view, ...run } = omitTexts(scenario);
   const asked = Object.entries(ask?.answer ?? {}).filter(([key]) => key !== 'tolerance');
   return hashText(JSON.stringify([run, asked, pool === undefined && !textOnly ? '' : title]))
     .toString(16)

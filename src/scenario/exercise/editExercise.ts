@@ -12,6 +12,7 @@ import type { ExerciseResult, ExerciseValues } from './exerciseScenario';
 import { buildExerciseScenario, isStartCommand, readExerciseValues } from './exerciseScenario';
 import { addLinkDelays, listLinkDelays, omitLinkDelays } from './linkDelays';
 import { readEvent } from './twists';
+import { isTextKey } from '../scenarioTexts';
 
 /** A scenario's parts by path, such as `network`, `params.okWaitMs`, `nodes.3.draws` or `commands.1`. */
 type Parts = ReadonlyMap<string, unknown>;
@@ -27,14 +28,6 @@ export interface EditableExercise {
 }
 
 const NESTED_KEYS = ['params', 'initial', 'counting'] as const;
-const DESCRIPTION_KEYS: readonly string[] = [
-  'name',
-  'about',
-  'notes',
-  'point',
-  'watch',
-  'comments',
-];
 
 const isEqual = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
@@ -51,7 +44,7 @@ function splitIntoParts(scenario: Scenario): Map<string, unknown> {
   const { nodes, commands = [], network, ...rest } = scenario;
   const parts = new Map<string, unknown>();
   for (const [key, value] of Object.entries(rest)) {
-    if (DESCRIPTION_KEYS.includes(key))
+    if (isTextKey(key))
       parts.set('description', { ...(parts.get('description') as object), [key]: value });
     else if (NESTED_KEYS.some((one) => one === key))
       for (const [name, inner] of Object.entries(value)) parts.set(`${key}.${name}`, inner);

@@ -11,6 +11,7 @@ import { loadWorkload, workloadRegistry } from '../../workloads/registry';
 import { loadAlgorithmWithWorkload } from '../loadWorkload';
 import { getAlgorithmPresets, getListedAlgorithmPresets } from './loadAlgorithmPresets';
 import { parseAlgorithmId, validateScenario } from '../validation/validateScenario';
+import { omitTexts } from '../scenarioTexts';
 
 /** A built-in scenario as listed in the library. */
 export interface ScenarioLibraryEntry {
@@ -130,8 +131,7 @@ export async function findScenarioLibraryEntry(id: string): Promise<ScenarioLibr
  * in canonical order.
  */
 function serializeRun(scenario: Scenario): string {
-  const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
-  const { view: _view, point: _point, counting: _counting, ...run } = rest;
+  const { view: _view, counting: _counting, ...run } = omitTexts(scenario);
   return JSON.stringify(run);
 }
 

@@ -3,6 +3,7 @@ import { startsWithoutDetection } from '../../engine/commands/startDetection';
 import type { Command, CommandAction } from '../../engine/protocol';
 import { buildRunSpec } from '../../scenario/buildRunSpec';
 import { withFixedKey } from '../../scenario/commandKey';
+import { omitTexts } from '../../scenario/scenarioTexts';
 import type { Scenario } from '../../scenario/types';
 import type { CommandRecord, Playhead, RunView } from '../types';
 import { createManualCommand } from './commandLog';
@@ -45,9 +46,7 @@ function renumber(kept: readonly CommandRecord[], { trace }: RunView): readonly 
 /** A branch can be branched again, also from before the point at which it began. */
 export function branchRun(run: RunView): RunBranch {
   const { algorithm, commands, playhead } = run;
-  const { name: _name, about: _about, notes: _notes, watch: _watch, ...untitled } = run.scenario;
-  const { point: _point, comments: _comments, ...untold } = untitled;
-  const { view, counting: _counting, untilMs: _until, ...setup } = untold;
+  const { view, counting: _counting, untilMs: _until, ...setup } = omitTexts(run.scenario);
   const kept = commands.filter((record) => isKept(record, playhead.event));
   const [event, us] = [Math.max(playhead.event, kept.length), playhead.us];
   const actions: CommandAction[] = [];

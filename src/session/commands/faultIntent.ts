@@ -15,7 +15,7 @@ import type {
 import { swapNodesInCommands } from '../../scenario/editing/swapNodes';
 import type { Scenario } from '../../scenario/types';
 import { validateScenario } from '../../scenario/validation/validateScenario';
-import { withFixedKey } from '../../scenario/commandKey';
+import { hasRandomTarget, withFixedKey } from '../../scenario/commandKey';
 import { createSession } from '../createSession';
 import type { RunView, Session } from '../types';
 
@@ -114,8 +114,7 @@ export function withRecordedIntents(run: Session): Scenario {
   });
   for (const [index, { origin, command, outcome }] of original.commands.entries()) {
     if (origin !== 'hand' || outcome === null) continue;
-    const isRandom = /"(any|follower)"/.test(JSON.stringify(command));
-    const keyed = isRandom ? withFixedKey(command, index) : command;
+    const keyed = hasRandomTarget(command) ? withFixedKey(command, index) : command;
     const { atMs: _at, after: _after, origin: _origin, ...action } = keyed;
     copy.seekEvent(outcome.event);
     copy.advanceTo(outcome.us, 0);

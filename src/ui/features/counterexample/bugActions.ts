@@ -1,6 +1,7 @@
 /** Reopens the current run with a bug switched on or off, or beside the correct algorithm. */
 import type { BugDescription } from '../../../engine/protocol';
 import { switchBugOff, switchBugOn } from '../../../scenario/bugSettings';
+import { omitTexts } from '../../../scenario/scenarioTexts';
 import type { Scenario } from '../../../scenario/types';
 import type { App } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';
@@ -8,21 +9,14 @@ import { launchComparison } from '../compare/comparisonLauncher';
 import { loadScenarioCode } from '../../state/persistence/openRuns';
 import { keepOwnWork } from '../../state/player/editScenario';
 
-/** A scenario's texts describe what happens in it, which changes with the bug. */
-function omitDescriptions(scenario: Scenario): Scenario {
-  const { name: _name, about: _about, notes: _notes, ...rest } = scenario;
-  const { watch: _watch, point: _point, ...setup } = rest;
-  return setup;
-}
-
 /** Returns the open run's seed and faults for the correct algorithm. */
 export const getCorrectScenario = ({ session }: App): Scenario =>
-  switchBugOff(omitDescriptions(session.toScenario()));
+  switchBugOff(omitTexts(session.toScenario()));
 
 /** Restarts the run with the same seed and faults. A `bug` of null selects the correct algorithm. */
 export async function reopenWithBug(app: App, bug: BugDescription | null): Promise<void> {
   const before = app.session.toScenario();
-  const bare = omitDescriptions(before);
+  const bare = omitTexts(before);
   const scenario = app.session.isOwnWork ? keepOwnWork(before, bare) : bare;
   const opened = await app.runAccess.openScenario(
     bug === null ? switchBugOff(scenario) : switchBugOn(scenario, bug),

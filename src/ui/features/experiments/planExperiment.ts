@@ -9,6 +9,7 @@ import { findSweptValueType } from '../../../experiments/sweepSuggestions';
 import { adaptScenarioToAlgorithm } from '../../../scenario/editing/adaptToAlgorithm';
 import type { Problem, Result, Scenario } from '../../../scenario/types';
 import { validateScenario } from '../../../scenario/validation/validateScenario';
+import { omitTexts } from '../../../scenario/scenarioTexts';
 import { isTiedToRun } from '../../../session/commands/faultIntent';
 import { withElectableInitialLeader } from '../../../session/alignComparedClusterLeaders';
 
@@ -51,12 +52,6 @@ function listRandomizableParams({ scenario, algorithm }: ExperimentCluster): rea
 export function canShuffleNodes(clusters: readonly ExperimentCluster[]): boolean {
   const rings = clusters.filter(({ algorithm }) => algorithm.topology?.requires === 'ring');
   return rings.length > 0 && rings.every((one) => listRandomizableParams(one).length > 0);
-}
-
-/** Removes the texts about one particular run, which would be false of a changed setup. */
-function omitDescriptions(scenario: Scenario): Scenario {
-  const { name: _, about: _about, point: _point, watch: _watch, notes: _notes, ...run } = scenario;
-  return run;
 }
 
 export interface PlannedCluster extends ExperimentCluster {
@@ -107,7 +102,7 @@ function planValue(request: ExperimentRequest, value: Json): Result<readonly Pla
     const isShuffled = random.length > 0;
     const params = { ...led.params, ...Object.fromEntries(random.map((name) => [name, 'random'])) };
     const run = isShuffled ? { ...led, params } : led;
-    const scenario = isShuffled || isSwept ? omitDescriptions(run) : run;
+    const scenario = isShuffled || isSwept ? omitTexts(run) : run;
     planned.push({ ...cluster, scenario, value, isSwept, isShuffled });
   }
   return { ok: true, value: planned };

@@ -8,6 +8,7 @@ import { detachStep } from '../../../../lessons/detachStep';
 import { findEquivalentLibraryEntry } from '../../../../scenario/library/scenarioLibrary';
 import type { RunInShareLink, Scenario } from '../../../../scenario/types';
 import { addVersionsToScenario } from '../../../../scenario/versions/simulatorVersions';
+import { omitTexts } from '../../../../scenario/scenarioTexts';
 import type { Playhead } from '../../../../session/types';
 import type { App } from '../../../state/context/appContext';
 import { getComparison } from '../../../state/context/currentMode';
@@ -15,8 +16,7 @@ import { getLessonStore } from '../../../state/stores/lessonStore';
 
 /** Strips the scenario's descriptive fields and folds the user's commands into its script. */
 function toSceneScenario({ scenario, made }: RunInShareLink): Scenario {
-  const { name: _name, about: _about, watch: _watch, notes: _notes, ...rest } = scenario;
-  const { view: _view, point: _point, comments: _comments, ...run } = rest;
+  const { view: _view, ...run } = omitTexts(scenario);
   return addVersionsToScenario(convertUserCommandsToScript(run), made);
 }
 

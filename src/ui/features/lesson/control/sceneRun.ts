@@ -3,6 +3,7 @@ import type { Command } from '../../../../engine/protocol';
 import type { LoadedLesson, SceneDryRun } from '../../../../lessons';
 import { getSceneView } from '../../../../lessons/sceneSteps';
 import { paceMove } from '../../../../narration/pacing/movePacing';
+import { omitTexts } from '../../../../scenario/scenarioTexts';
 import type { Scenario } from '../../../../scenario/types';
 import type { Playhead } from '../../../../session/types';
 import { prefersReducedMotion } from '../../../lib/reducedMotion';
@@ -48,7 +49,8 @@ export function buildLessonSceneScenario(
   }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
   end: Playhead | null,
 ): Scenario {
-  const { name: _, about: _about, watch: _watch, notes: _notes, view: _view, ...run } = scenario;
+  const { point } = scenario;
+  const run = { ...omitTexts(scenario), ...(point && { point }) };
   const view = {
     ...(select !== undefined && { select }),
     ...(messages !== undefined && { messages }),
