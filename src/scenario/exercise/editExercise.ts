@@ -142,7 +142,7 @@ function findPartOfProblem(
 ): string | undefined {
   const [top = '', key = ''] = path.split(/[.[\]"]+/);
   if (top === 'commands') return kept.find((one) => one === commandPaths[Number(key)]);
-  const part = DESCRIPTION_KEYS.includes(top) ? 'description' : top;
+  const part = isTextKey(top) ? 'description' : top;
   return (
     kept.find((one) => one === `${part}.${key}`) ?? kept.find((one) => one.split('.')[0] === part)
   );
