@@ -117,11 +117,11 @@ test(
     for (const key of ['.', 'n', 'Shift+ArrowRight']) await page.keyboard.press(key);
     await conclave.expectMs(350_000);
     await page.keyboard.press('2');
-    await expect(panel).toContainText('Incorrect.', PLAYBACK);
+    await expect(panel).toContainText('Incorrect.');
     await expect(panel).toContainText('Your answer: The side with two');
     await expect(panel).toContainText('Correct answer: The side with three');
     await expect(panel).toContainText('n5 got a majority.');
-    await expect(lesson.next).toBeFocused();
+    await expect(lesson.next).toBeFocused(PLAYBACK);
     const [end, event] = [await conclave.ms(), await lesson.readEventCounter()];
     for (const key of ['.', 'n', 'End', 'End']) await page.keyboard.press(key);
     expect(await conclave.ms(), 'nothing after the scene is shown').toBe(end);
@@ -291,7 +291,7 @@ test('the What if? dialog opens the lesson on its switches', FULL, async ({ page
 });
 
 test(
-  'answering on a phone keeps the header in place and says that the answer follows',
+  'answering on a phone keeps the header in place and gives the verdict before the run ends',
   FULL,
   async ({ page }) => {
     await page.setViewportSize(PHONE);
@@ -302,7 +302,9 @@ test(
     await expect(lesson.retry).toHaveCount(0);
     const before = await getBox(lesson.exit);
     await option.click();
-    await expect(lesson.pendingAnswerNote).toBeInViewport();
+    await expect(lesson.verdict.getByText(/^(Correct|Incorrect)\.$/)).toBeInViewport({ ratio: 1 });
+    await expect(lesson.jumpToResult).toBeVisible();
+    await expect(lesson.next).toBeVisible();
     await expect(lesson.retry).toBeVisible();
     expect(await getBox(lesson.exit)).toEqual(before);
     await lesson.jumpToResult.click();
@@ -332,7 +334,7 @@ test.describe('on a small phone', () => {
       await expect(lesson.verdict).toContainText('Your answer: The side with two');
       await lesson.retry.tap();
       await lesson.option('The side with three').tap();
-      await expect(lesson.panel).toContainText('Correct.', PLAYBACK);
+      await expect(lesson.panel).toContainText('Correct.');
       await lesson.exit.tap();
       await expect(lesson.panel).toHaveCount(0);
       await conclave.goToPage('Simulate');

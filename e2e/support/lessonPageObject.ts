@@ -16,8 +16,6 @@ export class LessonPage {
   /** The scrolling area with the text and the question or task. */
   readonly body: Locator;
   readonly verdict: Locator;
-  /** Shown between choosing an answer and the end of the scene. */
-  readonly pendingAnswerNote: Locator;
   /** The answers of a presented question. */
   readonly presentedAnswers: Locator;
   /** The correct answer of a presented question, once it has been revealed. */
@@ -47,7 +45,6 @@ export class LessonPage {
     this.text = page.locator('#lesson-say');
     this.body = page.locator('.lesson__body');
     this.verdict = this.panel.getByRole('status').first();
-    this.pendingAnswerNote = this.panel.getByText('The answer follows.');
     this.presentedAnswers = this.panel.getByRole('list');
     this.revealedAnswer = this.panel.getByRole('listitem').filter({ hasText: 'Correct.' });
     this.bugBanner = page.getByRole('note');

@@ -1,6 +1,7 @@
 /** States whether an answer was correct, with an icon, a word and a color. */
 import { CircleCheck, CircleX } from 'lucide-react';
 import type { ReactNode } from 'react';
+import './answerFeedback.css';
 
 interface Props {
   readonly isCorrect: boolean;

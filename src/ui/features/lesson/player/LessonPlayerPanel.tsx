@@ -34,7 +34,8 @@ import {
   usesExerciseSheet,
 } from '../control/sceneDisplayRules';
 import { fillsPage } from '../control/sceneLayout';
-import { CheckAnswerButton, LessonSceneQuestion } from './SceneQuestion';
+import { CheckAnswerButton } from './AnswerForm';
+import { LessonSceneQuestion } from './SceneQuestion';
 import { useFocusOnNext, useLessonProgress } from './useLessonEffects';
 import { NextActivities } from '../../syllabus/NextActivities';
 import { getLessonStore } from '../../../state/stores/lessonStore';
@@ -149,7 +150,7 @@ function LessonNavigation({ activeLesson, report }: AttemptProps): ReactNode {
   const { at, phase, questionIndex, loaded, isNarrated } = activeLesson;
   const isLast = at === loaded.scenes.length - 1;
   const { ask, task, continues } = loaded.lesson.scenes[at] ?? {};
-  const isWatched = phase === 'plays' && ask === undefined && task === undefined;
+  const isWatched = phase === 'plays' && !task && (!ask || activeLesson.response !== null);
   const isChecked = activeLesson.response !== null && usesExerciseSheet(activeLesson);
   const isUnanswered = ask !== undefined && (phase === 'opens' || phase === 'stands') && !isChecked;
   // On a phone, the end of a sheet's answer form can be out of view.

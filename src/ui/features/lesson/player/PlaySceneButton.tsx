@@ -17,7 +17,13 @@ export function scrollLessonTo(element: HTMLElement): void {
   if (hiddenPx > 0) body.scrollTop += hiddenPx + SCROLL_MARGIN_PX;
 }
 
-export function PlaySceneButton({ label }: { readonly label: string }): ReactNode {
+interface Props {
+  readonly label: string;
+  /** False if the text above the button matters more, as a verdict does. */
+  readonly staysInView?: boolean;
+}
+
+export function PlaySceneButton({ label, staysInView = true }: Props): ReactNode {
   const { stores, controls } = useApp();
   const { t } = useTranslation();
   const playing = useStore(stores.player, (state) => state.playing);
@@ -25,8 +31,8 @@ export function PlaySceneButton({ label }: { readonly label: string }): ReactNod
   const wrapper = useRef<HTMLDivElement>(null);
   // On phones the caption takes space from the lesson during playback, which can hide this button.
   useEffect(() => {
-    if (playing && wrapper.current !== null) scrollLessonTo(wrapper.current);
-  }, [playing]);
+    if (playing && staysInView && wrapper.current !== null) scrollLessonTo(wrapper.current);
+  }, [playing, staysInView]);
   return (
     <div ref={wrapper}>
       <Button

@@ -47,7 +47,7 @@ const SCROLL_MARGIN_PX = 8;
 
 /**
  * Scrolls to the feedback on an answer if the panel is too short to show it and its buttons
- * together with the question.
+ * together with the question. It never scrolls back, because the run can end while the feedback is being read.
  */
 function scrollToFeedback(root: HTMLElement | null): void {
   const body = root?.querySelector('.lesson__body');
@@ -56,5 +56,5 @@ function scrollToFeedback(root: HTMLElement | null): void {
   const [bodyRect, feedbackRect] = [body.getBoundingClientRect(), feedback.getBoundingClientRect()];
   const last = body.querySelector('.lesson__follow-ups') ?? feedback;
   if (last.getBoundingClientRect().bottom > bodyRect.bottom)
-    body.scrollTop += feedbackRect.top - bodyRect.top - SCROLL_MARGIN_PX;
+    body.scrollTop += Math.max(0, feedbackRect.top - bodyRect.top - SCROLL_MARGIN_PX);
 }
