@@ -38,6 +38,7 @@ test('a library scenario is saved as a copy, and Teach offers it', FULL, async (
   await expect(page.locator('[data-grid="form"]')).toBeVisible();
   // The lesson has a copy of the run, so its edits do not reach the scenario.
   await expect(mine.status.filter({ hasText: 'Saved' })).toHaveCount(0);
+  await expect(conclave.button('Name this run')).toBeHidden();
   await conclave.goToPage('Teach');
   await conclave.button('Show all 4').click();
   await mine.choose('Week <b>6</b>', 'Present');

@@ -9,7 +9,7 @@ import { useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { useApp } from '../../state/context/appContext';
+import { useApp, useGuide } from '../../state/context/appContext';
 import { openDialog } from '../../features/settings/RunSetupPickers';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { useDocumentTitle } from '../../lib/useDocumentTitle';
@@ -37,6 +37,8 @@ export function ScenarioTitle(): ReactNode {
   // A newcomer has nothing to save yet, and enough controls to take in.
   const isFirstScreen = useIsFirstScreen();
   const isUntouched = useStore(stores.player, () => isFirstScreen && !session.canUndo);
+  // The lesson editor has a title field of its own.
+  const isInLesson = useGuide(({ collectsScenes }) => collectsScenes) && !isOwnWork;
   const [isNaming, setNaming] = useState(false);
   const typed = useRef('');
   const nameButton = useRef<HTMLButtonElement>(null);
@@ -60,7 +62,8 @@ export function ScenarioTitle(): ReactNode {
     );
   const { about, notes, watch } = session.scenario;
   const hasDescription = lesson === null && Boolean(about || notes || watch?.length);
-  const canName = app === app.router.apps.simulate && comparison === null && !isUntouched;
+  const canName =
+    app === app.router.apps.simulate && comparison === null && !isUntouched && !isInLesson;
   const isRenamedByTitle = canName && name !== undefined && !hasDescription;
   const startNaming = (): void => {
     typed.current = '';
