@@ -1,11 +1,16 @@
 /** Raft's decisions, for Steps and Quiz me. */
 import type { Decision, DecisionFact, DecisionTable, Situation, Step } from '../../engine/protocol';
 import { isActive } from './protocol/checkQuorum';
+import { getMajorityValue } from './protocol/configuration';
 import { getLastIndex, getLastTerm, getTermAt } from './protocol/log';
+import { getMatchIndex } from './protocol/progress';
 import { hasRecentLeaderContact } from './protocol/timers';
-import type { RaftParams, RaftState } from './protocol/types';
+import type { LogEntry, RaftParams, RaftState } from './protocol/types';
 
 type Known = Situation<RaftState, RaftParams>;
+
+/** A question lists the terms of at most this many entries in a row. */
+const MAX_LISTED_ENTRIES = 8;
 
 const compareTerms = ({ message, state }: Known): DecisionFact => ({
   label: 'Term',
@@ -34,6 +39,73 @@ function gainsVote({ from, before, after }: Step): boolean {
   const hasVote = (state: unknown): boolean => (state as RaftState).votes[from ?? ''] === true;
   return hasVote(after) && !hasVote(before);
 }
+
+const isFromKnownLeader = ({ state, from, message }: Known): boolean =>
+  state.leaderHint === from && message['term'] === state.stable.currentTerm;
+/** A snapshot hides the entries to compare. */
+const hasSnapshot = ({ state }: Known): boolean => state.stable.snapshot !== null;
+const listNewTerms = ({ message }: Known): readonly number[] =>
+  (message['entries'] as readonly LogEntry[]).map(({ term }) => term);
+
+function comparePreviousEntry({ message, state: { stable } }: Known): DecisionFact[] {
+  const index = Number(message['prevIndex']);
+  return [
+    { label: 'Previous index', message: index },
+    {
+      label: 'Term there',
+      message: message['prevTerm'],
+      node: index > getLastIndex(stable.log) ? null : getTermAt(stable.log, index),
+    },
+  ];
+}
+
+/** Lists the terms of the follower's entries after the message's previous index. */
+function listLaterTerms({ message, state: { stable } }: Known): readonly number[] {
+  const index = Number(message['prevIndex']);
+  const length = Math.max(0, getLastIndex(stable.log) - index);
+  return Array.from({ length }, (_, at) => getTermAt(stable.log, index + 1 + at));
+}
+
+/** Returns how much of the leader's log a server is known to store. */
+const getStoredIndex = ({ node, state }: Known, id: string): number =>
+  id === node ? getLastIndex(state.stable.log) : getMatchIndex(state, id);
+
+/** True if a successful reply is about a new, uncommitted entry, and cannot commit only earlier ones. */
+function isAboutOneEntry(known: Known): boolean {
+  const { state, from, message } = known;
+  const index = Number(message['matchIndex']);
+  if (index <= Math.max(state.commitIndex, getMatchIndex(state, from))) return false;
+  const onMajority = getMajorityValue(state.members, (id) =>
+    id === from ? index : getStoredIndex(known, id),
+  );
+  return onMajority === index || onMajority <= state.commitIndex;
+}
+
+function listReplyFacts(known: Known): DecisionFact[] {
+  const { state, message } = known;
+  const success = { label: 'Success', message: message['success'] };
+  if (message['success'] !== true) return [compareTerms(known), success];
+  const index = Number(message['matchIndex']);
+  const holders = state.members.voters.filter((id) => getStoredIndex(known, id) >= index);
+  return [
+    compareTerms(known),
+    success,
+    { label: 'Stored up to index', message: index },
+    { label: 'That entry’s term', node: getTermAt(state.stable.log, index) },
+    { label: 'Copies so far', node: holders },
+    countVoters(known),
+  ];
+}
+
+const lowersNextIndex = ({ from, before, after }: Step): boolean =>
+  (after as RaftState).nextIndex[from ?? ''] !== (before as RaftState).nextIndex[from ?? ''];
+
+const APPEND_CONDITIONS = {
+  AE1: 'Was the sender’s term lower?',
+  AE4: 'Was the previous entry missing?',
+  AE5: 'Did an entry conflict?',
+};
+const MISMATCH = { rules: ['AE4'], text: 'Rejects it and keeps its log as it is' };
 
 const raft: readonly Decision<RaftState, RaftParams>[] = [
   {
@@ -91,29 +163,75 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
   },
   {
     on: 'AppendEntries',
-    conditions: { AE1: 'Was the sender’s term lower?', AE4: 'Was the previous entry missing?' },
-    // Only the first message from a leader is news, and a snapshot hides the entry to compare.
-    isSkipped: ({ state, from, message }) =>
-      (state.leaderHint === from && message['term'] === state.stable.currentTerm) ||
-      state.stable.snapshot !== null,
-    listFacts(known) {
-      const { prevIndex, prevTerm } = known.message;
-      const { log } = known.state.stable;
-      const index = Number(prevIndex);
-      return [
-        compareTerms(known),
-        { label: 'Previous index', message: index },
-        {
-          label: 'Term there',
-          message: prevTerm,
-          node: index > getLastIndex(log) ? null : getTermAt(log, index),
-        },
-      ];
-    },
+    conditions: APPEND_CONDITIONS,
+    // Whom to follow is news only in the first message from a leader.
+    isSkipped: (known) => isFromKnownLeader(known) || hasSnapshot(known),
+    listFacts: (known) => [compareTerms(known), ...comparePreviousEntry(known)],
     outcomes: [
       { rules: ['AE3'], unless: ['AE4'], text: 'Follows {{from, node}} and reports success' },
       { rules: ['AE4'], text: 'Follows {{from, node}} but reports a log mismatch' },
       { rules: ['AE1'], text: 'Rejects {{from, node}} as a stale leader' },
+    ],
+  },
+  {
+    on: 'AppendEntries',
+    conditions: APPEND_CONDITIONS,
+    isSkipped: (known) =>
+      !isFromKnownLeader(known) ||
+      hasSnapshot(known) ||
+      listNewTerms(known).length === 0 ||
+      Math.max(listNewTerms(known).length, listLaterTerms(known).length) > MAX_LISTED_ENTRIES,
+    listFacts: (known) => [
+      ...comparePreviousEntry(known),
+      { label: 'Terms after it', message: listNewTerms(known), node: listLaterTerms(known) },
+    ],
+    outcomes: [
+      { rules: ['AE6'], unless: ['AE5'], text: 'Appends entries and deletes none' },
+      { rules: ['AE5'], text: 'Deletes entries, then appends' },
+      MISMATCH,
+    ],
+  },
+  {
+    on: 'AppendEntries',
+    conditions: { AE4: APPEND_CONDITIONS.AE4, AE7: 'Did it learn of a new commit?' },
+    // A heartbeat is worth a question only while the follower has entries that it has not applied.
+    isSkipped: (known) =>
+      !isFromKnownLeader(known) ||
+      hasSnapshot(known) ||
+      listNewTerms(known).length > 0 ||
+      known.state.commitIndex === getLastIndex(known.state.stable.log),
+    listFacts: (known) => [
+      ...comparePreviousEntry(known),
+      { label: 'Last log index', node: getLastIndex(known.state.stable.log) },
+      {
+        label: 'Commit index',
+        message: known.message['leaderCommit'],
+        node: known.state.commitIndex,
+      },
+    ],
+    outcomes: [
+      { rules: ['AE7'], text: 'Accepts it and applies more entries' },
+      { rules: ['AE3'], unless: ['AE4', 'AE7'], text: 'Accepts it but applies nothing' },
+      MISMATCH,
+    ],
+  },
+  {
+    on: 'AppendEntriesReply',
+    conditions: {
+      AER2: 'Did the follower accept?',
+      C1: ['Did a majority store an uncommitted entry?', 'Was that entry from its own term?'],
+    },
+    isSkipped: (known) =>
+      isJoint(known) ||
+      hasSnapshot(known) ||
+      !known.state.members.voters.includes(known.from) ||
+      (known.message['success'] === true && !isAboutOneEntry(known)),
+    listFacts: listReplyFacts,
+    outcomes: [
+      { rules: ['C1'], text: 'Commits and applies the entry' },
+      { rules: ['AER2'], unless: ['C1', 'C2'], text: 'Cannot commit: too few copies' },
+      { rules: ['C2'], text: 'Cannot commit, despite a majority' },
+      { rules: ['AER3'], requires: lowersNextIndex, text: 'Lowers nextIndex and retries' },
     ],
   },
   {

@@ -44,16 +44,24 @@ export const plainRules: PlainRules<RaftParams> = {
           ids: ['CR1'],
         },
         {
-          text: '**On the entries in AppendEntries:** reject them unless your log has the entry before them. Otherwise, store them in place of any that conflict.',
-          ids: ['AE4', 'AE5', 'AE6'],
+          text: '**Consistency check, on AppendEntries:** reject it unless your log has the entry before the new ones, with the same index and term.',
+          ids: ['AE4'],
         },
         {
-          text: '**On AppendEntriesReply, as the leader:** note how much of your log the follower has. If it rejected the entries, retry from an earlier one.',
+          text: '**If the check passes:** append the new entries. If one conflicts with yours (same index, different term), first delete yours and all after it.',
+          ids: ['AE5', 'AE6'],
+        },
+        {
+          text: '**On AppendEntriesReply:** on success, raise the follower’s matchIndex and nextIndex. On a rejection, lower nextIndex and retry.',
           ids: ['AER2', 'AER3'],
         },
         {
-          text: '**Once a majority stores an entry of your term:** commit it and all entries before it. Followers learn this from AppendEntries.',
-          ids: ['C1', 'C2', 'AE7'],
+          text: '**Commit rule:** once a majority stores an entry of your own term, commit it and all before it. Apply them, and answer clients.',
+          ids: ['C1', 'C2'],
+        },
+        {
+          text: '**As a follower:** commit up to the leader’s commit index, but not beyond the entries that AppendEntries matched. Apply in order.',
+          ids: ['AE7'],
         },
       ],
     },

@@ -144,3 +144,28 @@ it.each([false, true])('lists PreVote only if it is on: %s', async (preVote) => 
   const rows = [timeout.facts, listConditions(run, timeout)];
   expect(JSON.stringify(rows).includes('PreVote')).toBe(preVote);
 });
+
+it('asks about every outcome of replication in Figure 8', async () => {
+  const answers: string[] = [];
+  for (const entry of await loadScenarioLibrary()) {
+    if (!entry.id.startsWith('raft/figure-8-steps')) continue;
+    const loaded = entry.load();
+    if (!loaded.ok) throw new Error(`${entry.id} does not load`);
+    const run = createSession(loaded.value.scenario, loaded.value.algorithm, undefined, () => []);
+    const asked: Question[] = [];
+    for (let next; (next = findNextQuestion(run, asked)); run.seekEvent(next.step.event.number + 1))
+      asked.push(next);
+    answers.push(...asked.map(({ outcome }) => outcome.text));
+  }
+  expect(answers).toEqual(
+    expect.arrayContaining([
+      'Appends entries and deletes none',
+      'Deletes entries, then appends',
+      'Accepts it and applies more entries',
+      'Commits and applies the entry',
+      'Cannot commit: too few copies',
+      'Cannot commit, despite a majority',
+      'Lowers nextIndex and retries',
+    ]),
+  );
+});

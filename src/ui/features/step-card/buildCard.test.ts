@@ -179,7 +179,7 @@ describe('the rule', () => {
 
   it.each<[string, string, number | string, object]>([
     ['follows the trigger of shared pseudocode', 'ST2', 1, { algorithm: 'bully' }],
-    ['is an option’s own', 'PVR3', 14, { algorithm: 'raft', params: { preVote: true } }],
+    ['is an option’s own', 'PVR3', 16, { algorithm: 'raft', params: { preVote: true } }],
     [
       'is pseudocode if an option changes it',
       'CR2',
