@@ -123,6 +123,7 @@ it.each(readTable('Templates', 'Key'))('vary: %s: %s is valid', async (key, exam
   const scenario =
     {
       topology: 'echo/one-wave',
+      leaderLogs: 'raft/old-leader',
       zxids: 'zookeeper-fle/by-zxid',
       draws: 'itai-rodeh/tie',
       capacities: 'wireless/election',

@@ -76,6 +76,8 @@ class SceneChecker {
       this.text(ask.because, [...path, 'because']);
       this.text(ask.shortBecause, [...path, 'shortBecause']);
       validateAnswerSpec(ask.answer, scene, this.run, [...path, 'answer'], this.found);
+      if (ask.answer.type === 'number' && ask.answer.follower !== undefined)
+        this.goals.node(ask.answer.follower, [...path, 'answer', 'follower']);
       if (ask.answer.type === 'nodes' && ask.answer.candidate !== undefined)
         this.goals.node(ask.answer.candidate, [...path, 'answer', 'candidate']);
       return;

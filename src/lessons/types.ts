@@ -103,6 +103,8 @@ export interface SceneTemplate {
   readonly starters?: CountRange | 'all';
   /** Logs that Raft can produce. */
   readonly logs?: true;
+  /** Logs that Raft can produce, and a term in which the scenario's initial leader leads. */
+  readonly leaderLogs?: true;
   /** The last zxid of each ZooKeeper server. */
   readonly zxids?: true;
   /** The numbers that each node draws, in a randomized algorithm. They become givens. */
@@ -147,10 +149,12 @@ export type AnswerSpec = NumberAnswerSpec | NodeAnswerSpec | NodeSetAnswerSpec;
 
 export interface NumberAnswerSpec {
   readonly type: 'number';
-  /** `messages`, `rounds`, `time`, `attempt`, `quorumSize` or the name of a metric. */
+  /** `messages`, `rounds`, `time`, `attempt`, `quorumSize`, `commitIndex`, `nextIndex` or the name of a metric. */
   readonly of: string;
   /** Restricts `messages` to one type. */
   readonly messageType?: string;
+  /** The server whose `nextIndex` is asked for. */
+  readonly follower?: NodeId;
   /** The largest difference from the computed number that is still correct. */
   readonly tolerance?: number;
 }
@@ -162,7 +166,14 @@ export interface NodeAnswerSpec {
 
 export interface NodeSetAnswerSpec {
   readonly type: 'nodes';
-  readonly of: 'voters' | 'possibleWinners' | 'candidates' | 'senders' | 'inQuorum';
+  readonly of:
+    | 'voters'
+    | 'possibleWinners'
+    | 'candidates'
+    | 'senders'
+    | 'inQuorum'
+    | 'rejecting'
+    | 'overwritten';
   /** Restricts `senders` to one type of message. */
   readonly messageType?: string;
   /** The node whose `voters` are asked for. Defaults to the scene's first candidate. */

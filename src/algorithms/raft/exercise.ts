@@ -24,13 +24,20 @@ function describeLeaderContact(params: RaftParams): string | false {
   );
 }
 
+const describeReplication = ({ noop }: RaftParams): string =>
+  'Every commit index starts at 0. A leader starts with each nextIndex just after its last entry. ' +
+  `It retries after every rejection${noop ? '' : ', and adds an entry only for a client’s request'}.`;
+
 export const exercises: ExerciseDefinitions = {
   default: {
     nodeNoun: 'server',
-    describeRules: (params, { asksAnything, asksRounds, counts, runsTimer }) => [
+    describeRules: (params, { asksAnything, asksLog, asksRounds, counts, runsTimer }) => [
       runsTimer('election')
         ? 'A server that has an election timeout, given in rounds, starts an election whenever it expires.'
-        : 'No other election starts, and a candidate that loses does not retry.',
+        : asksLog
+          ? 'No election timer runs.'
+          : 'No other election starts, and a candidate that loses does not retry.',
+      asksLog && describeReplication(params as RaftParams),
       asksAnything &&
         (params as RaftParams).rejectedCandidate === 'follower' &&
         'A candidate becomes a follower once too many servers have refused it.',

@@ -21,6 +21,13 @@ import type {
   NumberAnswerSpec,
   QuestionResponse,
 } from '../types';
+import {
+  findLeaderLog,
+  findNextIndex,
+  listOverwritten,
+  listRejecting,
+  readLogs,
+} from './logAnswers';
 import { listPossibleWinners, listServers } from './possibleWinners';
 
 /** The numbers that can be asked for, besides the run's metrics. */
@@ -31,6 +38,8 @@ export const COMPUTED_NUMBERS: readonly string[] = [
   'duration',
   'attempt',
   'quorumSize',
+  'commitIndex',
+  'nextIndex',
 ];
 
 const isBetween = (event: number, from: Playhead, to: Playhead): boolean =>
@@ -69,12 +78,15 @@ export function findFirstCandidate(
 
 function computeNumber(
   run: RunView,
-  { of, messageType }: NumberAnswerSpec,
+  { of, messageType, follower }: NumberAnswerSpec,
   from: Playhead,
   to: Playhead,
 ): number | null {
   if (!COMPUTED_NUMBERS.includes(of)) return getMetricOverRange(run, of, from, to);
   if (of === 'quorumSize') return getQuorumSize(run);
+  if (of === 'commitIndex')
+    return findLeaderLog(readLogs(run, getWorldAfter(run, to.event)))?.commitIndex ?? null;
+  if (of === 'nextIndex') return findNextIndex(run, listSendsBetween(run, from, to), follower);
   if (of === 'attempt') return findLeadership(run, to.event)?.attempt ?? null;
   const counts = countBetween(run, from.event, to, () => getWorldAfter(run, to.event));
   // Once the run is over, a message that waits for a paused node no longer adds to the time.
@@ -151,6 +163,13 @@ function computeNodes(
       return listNodesInQuorum(run, getWorldAfter(run, to.event));
     case 'possibleWinners':
       return listPossibleWinners(run, getWorldAtStart(run, from));
+    case 'rejecting':
+      return listRejecting(run, listSendsBetween(run, from, to));
+    case 'overwritten':
+      return listOverwritten(
+        readLogs(run, getWorldAtStart(run, from)),
+        readLogs(run, getWorldAfter(run, to.event)),
+      );
     case 'voters': {
       const candidate = spec.candidate ?? findFirstCandidate(run, from, to);
       const last = listAttempts(run, from, to).findLast(({ node }) => node === candidate);

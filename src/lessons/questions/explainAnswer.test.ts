@@ -98,3 +98,49 @@ it('lists the votes that each server would get', async () => {
     'Server E is down.',
   ]);
 });
+
+const REPAIR = {
+  ...RAFT,
+  initial: {
+    leader: 'A',
+    terms: { A: 4 },
+    down: ['E'],
+    logs: { A: [1, 3], B: [1, 2, 2], C: [1, 3, 3], D: [1], E: [1, 2] },
+  },
+};
+
+it('compares each log with the leader’s to explain a repair', async () => {
+  expect(await explain(REPAIR, { type: 'nodes', of: 'rejecting' })).toEqual([
+    'The first AppendEntries names the leader’s last entry: index 2, term 3.',
+    'Server B has term 2 at index 2, so it rejects.',
+    'Server C has that entry, so it accepts.',
+    'Server D has no entry at index 2, so it rejects.',
+    'Server E is down.',
+  ]);
+  expect(await explain(REPAIR, { type: 'nodes', of: 'overwritten' })).toEqual([
+    'Server B has term 2 at index 2, where the leader has term 3. It deletes its log from there on.',
+    'Server C has extra entries, but keeps them until a new entry conflicts with them.',
+    'Server D only lacks entries, so it deletes nothing.',
+    'Server E is down.',
+  ]);
+  const steps = await explain(REPAIR, { type: 'number', of: 'nextIndex', follower: 'B' });
+  expect(steps.at(-1)).toBe('nextIndex is the index after the last match: 1 + 1 = 2.');
+});
+
+it('commits an older entry only with a write that reaches a quorum', async () => {
+  const conclude = async (...commands: object[]) =>
+    (await explain({ ...REPAIR, commands }, { type: 'number', of: 'commitIndex' })).at(-1);
+  const write = { atMs: 1, do: 'request', node: 'A', op: { put: ['x', '1'] } };
+  expect(await conclude()).toMatch(/^But the leader is in term 4.* stays 0\.$/);
+  expect(await conclude(write)).toMatch(/The commit index is 3\.$/);
+  const partition = { atMs: 0, do: 'partition', groups: [['A', 'B'], ['rest']] };
+  expect(await conclude(partition, write)).toMatch(/^No quorum confirms.* stays 0\.$/);
+});
+
+it.each<[string, unknown, AnswerSpec]>([
+  ['do not replicate a Raft log', 'bully/tanenbaum', { type: 'nodes', of: 'rejecting' }],
+  ['needs a follower', REPAIR, { type: 'number', of: 'nextIndex' }],
+  ['takes a follower', REPAIR, { type: 'number', of: 'commitIndex', follower: 'B' }],
+])('refuses a question about the log: %s', async (problem, scenario, answer) => {
+  await expect(explain(scenario, answer)).rejects.toThrow(problem);
+});

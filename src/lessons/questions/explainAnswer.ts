@@ -8,6 +8,12 @@ import type { SceneDryRun } from '../sceneDryRun';
 import { computeAnswer } from './computeAnswer';
 import { deriveWithAlgorithm, explainMessages, explainRounds } from './explainCounts';
 import {
+  explainCommitIndex,
+  explainNextIndex,
+  explainOverwritten,
+  explainRejecting,
+} from './explainLogs';
+import {
   describeQuorum,
   explainAgreement,
   explainEpoch,
@@ -62,6 +68,8 @@ export function explainAnswer({ scene, run, from, until }: SceneDryRun): readonl
   if (answer?.type === 'nodes' && spec.type === 'nodes') {
     if (spec.of === 'voters') return explainVoters(run, from, until, answer.value, spec.candidate);
     if (spec.of === 'inQuorum') return explainQuorums(run, until);
+    if (spec.of === 'rejecting') return explainRejecting(run, from, answer.value);
+    if (spec.of === 'overwritten') return explainOverwritten(run, from, answer.value);
     return spec.of === 'possibleWinners' ? explainPossibleWinners(run, from) : [];
   }
   if (answer?.type !== 'number' || spec.type !== 'number') return [];
@@ -81,6 +89,10 @@ export function explainAnswer({ scene, run, from, until }: SceneDryRun): readonl
       );
     case 'quorumSize':
       return [describeQuorum(run)];
+    case 'commitIndex':
+      return explainCommitIndex(run, until, answer.value);
+    case 'nextIndex':
+      return explainNextIndex(run, from, answer.value, spec.follower);
     default:
       return [];
   }

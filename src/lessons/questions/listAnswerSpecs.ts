@@ -6,6 +6,7 @@ import type { PlayableScene } from '../readLesson';
 import { finishSceneDryRun } from '../sceneDryRun';
 import type { AnswerSpec } from '../types';
 import { computeAnswer } from './computeAnswer';
+import { hasRaftLogs } from './logAnswers';
 
 export interface AnswerSpecSuggestion {
   /** Identifies the spec within the list, as in `messages:ELECTION`. */
@@ -26,7 +27,12 @@ export function listAnswerSpecs(scene: PlayableScene): readonly AnswerSpecSugges
   const list: AnswerSpecSuggestion[] = [];
   const add = (spec: AnswerSpec, label: string, text: string): void => {
     if (from !== null && until !== null && computeAnswer(run, spec, from, until) === null) return;
-    const id = 'messageType' in spec ? `${spec.of}:${spec.messageType}` : spec.of;
+    const id =
+      'messageType' in spec
+        ? `${spec.of}:${spec.messageType}`
+        : 'follower' in spec
+          ? `${spec.of}:${spec.follower}`
+          : spec.of;
     list.push({ id, spec, label, text });
   };
   const types = new Set(
@@ -113,6 +119,32 @@ export function listAnswerSpecs(scene: PlayableScene): readonly AnswerSpecSugges
       'The leader’s term or epoch',
       'In which term or epoch is the leader at the end?',
     );
+  }
+  const { logs, leader } = scene.scenario.initial ?? {};
+  const hasEntries =
+    logs !== undefined || run.commands.some(({ command }) => command.do === 'request');
+  if (hasRaftLogs(run) && hasEntries) {
+    add(
+      { type: 'number', of: 'commitIndex' },
+      'The leader’s commit index',
+      'What is the leader’s commit index at the end?',
+    );
+    add(
+      { type: 'nodes', of: 'rejecting' },
+      'Servers that reject AppendEntries',
+      'Which servers reject an AppendEntries?',
+    );
+    add(
+      { type: 'nodes', of: 'overwritten' },
+      'Servers that delete entries',
+      'Which servers delete entries from their logs?',
+    );
+    for (const follower of run.world.candidates.filter((id) => id !== leader))
+      add(
+        { type: 'number', of: 'nextIndex', follower },
+        `nextIndex for ${follower}`,
+        `What is the leader’s nextIndex for ${follower} when it sends the first AppendEntries that ${follower} accepts?`,
+      );
   }
   const metrics = new Map(Object.entries(RUN_METRICS));
   for (const of of isTextbook ? [] : listMetricNames(run).filter((name) => name !== 'messages')) {

@@ -31,6 +31,7 @@ function createAnswerSchema(object: ObjectSchemaFactory): FieldSchema<AnswerSpec
       type: enumSchema(['number']),
       of: singleLineTextSchema(),
       messageType,
+      follower: optionalKey(nodeIdSchema),
       tolerance: optionalKey(numberSchema({ min: 0, max: MAX_GOAL_METRIC_BOUND })),
     }),
   );
@@ -42,7 +43,15 @@ function createAnswerSchema(object: ObjectSchemaFactory): FieldSchema<AnswerSpec
     'nodes',
     object({
       type: enumSchema(['nodes']),
-      of: enumSchema(['voters', 'possibleWinners', 'candidates', 'senders', 'inQuorum']),
+      of: enumSchema([
+        'voters',
+        'possibleWinners',
+        'candidates',
+        'senders',
+        'inQuorum',
+        'rejecting',
+        'overwritten',
+      ]),
       messageType,
       candidate: optionalKey(nodeIdSchema),
     }),

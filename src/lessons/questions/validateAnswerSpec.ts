@@ -11,6 +11,7 @@ import { listMetricNames } from '../../measure/released/lessonMetrics';
 import type { RunView } from '../../session/types';
 import type { AnswerSpec, LessonScene } from '../types';
 import { COMPUTED_NUMBERS } from './computeAnswer';
+import { LOG_ANSWERS, hasRaftLogs } from './logAnswers';
 import { findWinnerTest } from './possibleWinners';
 
 export function validateAnswerSpec(
@@ -48,7 +49,13 @@ export function validateAnswerSpec(
         'Remove this key.',
       );
   }
+  if (LOG_ANSWERS.includes(spec.of) && !hasRaftLogs(run))
+    report('of', `In ${id}, the nodes do not replicate a Raft log.`, 'Ask for something else.');
   if (spec.type === 'number') {
+    if (spec.of === 'nextIndex' && spec.follower === undefined)
+      report('of', '"nextIndex" needs a follower.', 'Name one, as in "follower": "n2".');
+    if (spec.of !== 'nextIndex' && spec.follower !== undefined)
+      report('follower', 'Only "nextIndex" takes a follower.', 'Remove this key.');
     checkName(
       'of',
       spec.of,

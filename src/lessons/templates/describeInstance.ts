@@ -15,6 +15,7 @@ import { formatAlgorithmName } from '../../session/exercises/exerciseSource';
 import { hasGivenDelays } from '../../scenario/displayUnit';
 import { formatInstant } from '../../session/exercises/exerciseTime';
 import type { RunView } from '../../session/types';
+import { LOG_ANSWERS } from '../questions/logAnswers';
 import type { PlayableScene } from '../readLesson';
 import { finishSceneDryRun } from '../sceneDryRun';
 import type { LessonScene } from '../types';
@@ -47,10 +48,13 @@ function findAskedTopics(run: RunView, parts: readonly LessonScene[]): AskedTopi
     asksAnything: asks(),
     asksWinner: asks(...OUTCOME_ANSWERS),
     asksRounds: asks('rounds', 'time', 'duration'),
+    asksLog: specs.some((spec) => LOG_ANSWERS.includes(spec?.of ?? '')),
     counts,
     asksCost:
       asks() ||
-      specs.some((spec) => ![...STATIC_ANSWERS, ...OUTCOME_ANSWERS].includes(spec?.of ?? '')),
+      specs.some(
+        (spec) => ![...STATIC_ANSWERS, ...OUTCOME_ANSWERS, ...LOG_ANSWERS].includes(spec?.of ?? ''),
+      ),
   };
 }
 
@@ -140,7 +144,7 @@ export function describeInstance(
   const asked = findAskedTopics(run, parts);
   const definition =
     getTextbookTiming(scenario, algorithm) === undefined ? null : findDefinition(scenario);
-  const omitsStarters = !asked.asksCost && !asked.asksWinner;
+  const omitsStarters = !asked.asksCost && !asked.asksWinner && !asked.asksLog;
   const rules = omitsStarters ? [] : (definition?.describeRules?.(run.params, asked) ?? []);
   const describedParams = [
     ...(definition?.conventions.map(({ id }) => id) ?? []),

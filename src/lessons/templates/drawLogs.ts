@@ -13,6 +13,9 @@ function isAtLeastAsUpToDate(log: Log, other: Log): boolean {
   return difference === 0 ? log.length >= other.length : difference > 0;
 }
 
+const canWin = (log: Log, logs: readonly Log[]): boolean =>
+  2 * logs.filter((other) => isAtLeastAsUpToDate(log, other)).length > logs.length;
+
 /**
  * Plays out a short history of Raft. In each term, a server that a majority would vote for appends
  * entries and replicates some of its log, so log matching and leader completeness hold.
@@ -25,11 +28,7 @@ export function drawRaftLogs(stream: RandomStream, ids: readonly NodeId[]): Logs
     // A split vote leaves a term without entries.
     term += term > 0 && stream.draw() < 0.25 ? 2 : 1;
     const before = logs;
-    const electable = [...before.keys()].filter(
-      (at) =>
-        2 * before.filter((other) => isAtLeastAsUpToDate(before[at] as Log, other)).length >
-        ids.length,
-    );
+    const electable = [...before.keys()].filter((at) => canWin(before[at] as Log, before));
     const [leader = 0] = drawItems(stream, electable, 1);
     const own = [
       ...(before[leader] as Log),
@@ -44,6 +43,41 @@ export function drawRaftLogs(stream: RandomStream, ids: readonly NodeId[]): Logs
     });
   }
   return Object.fromEntries(ids.map((id, at) => [id, logs[at] as Log]));
+}
+
+/**
+ * Draws a history after which `leader` leads: either still in the history's last term, or in a new
+ * term of which it has no entry yet. Some followers have already caught up with it.
+ */
+export function drawLeaderLogs(
+  stream: RandomStream,
+  ids: readonly NodeId[],
+  leader: NodeId,
+): { readonly logs: Logs; readonly terms: { readonly [node: NodeId]: number } } {
+  const history = drawRaftLogs(stream, ids);
+  const all = ids.map((id) => history[id] as Log);
+  const newest = all.reduce((best, log) => (isAtLeastAsUpToDate(best, log) ? best : log));
+  const isNewTerm = stream.draw() < 0.3;
+  const [own = newest] = isNewTerm
+    ? drawItems(
+        stream,
+        all.filter((log) => canWin(log, all)),
+        1,
+      )
+    : [];
+  const others = all.toSpliced(all.indexOf(own), 1);
+  const followers = ids.filter((id) => id !== leader);
+  const drawLog = (id: NodeId): Log => {
+    if (id === leader) return own;
+    const log = others[followers.indexOf(id)] as Log;
+    // Without a conflict, a longer log keeps its extra entries.
+    return stream.draw() < 0.25 && !own.every((term, at) => log[at] === term) ? own : log;
+  };
+  const term = (newest.at(-1) ?? 0) + Number(isNewTerm);
+  return {
+    logs: Object.fromEntries(ids.map((id) => [id, drawLog(id)])),
+    terms: Object.fromEntries(ids.map((id) => [id, term])),
+  };
 }
 
 /**

@@ -13,7 +13,7 @@ import { omitTexts } from '../../scenario/scenarioTexts';
 import type { ExerciseDefinition, Scenario } from '../../scenario/types';
 import type { PlayableScene } from '../readLesson';
 import type { SceneTemplate } from '../types';
-import { drawRaftLogs, drawZxidLogs } from './drawLogs';
+import { drawLeaderLogs, drawRaftLogs, drawZxidLogs } from './drawLogs';
 import { drawCapacities, drawNodes } from './drawNodes';
 import { drawCount, drawItems } from './randomChoices';
 
@@ -162,6 +162,10 @@ export function drawScenario(
       });
   }
   if (vary.logs) initial.logs = drawRaftLogs(getStream('logs'), ids);
+  if (vary.leaderLogs && initial.leader !== undefined) {
+    Object.assign(initial, drawLeaderLogs(getStream('leaderLogs'), ids, initial.leader));
+    delete initial.votedFor;
+  }
   if (vary.zxids) initial.logs = drawZxidLogs(getStream('zxids'), ids);
   if (vary.starters !== undefined) {
     const live = ids.filter((id) => !initial.down?.includes(id) && id !== initial.leader);

@@ -48,6 +48,8 @@ function renameInGoal(goal: Goal, rename: Rename): Goal {
 function renameInQuestion(ask: LessonQuestion, rename: Rename): LessonQuestion {
   if (ask.answer !== undefined) {
     const { answer } = ask;
+    if (answer.type === 'number' && answer.follower !== undefined)
+      return { ...ask, answer: { ...answer, follower: rename(answer.follower) } };
     return answer.type === 'nodes' && answer.candidate !== undefined
       ? { ...ask, answer: { ...answer, candidate: rename(answer.candidate) } }
       : ask;

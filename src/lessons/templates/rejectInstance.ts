@@ -12,6 +12,7 @@ import { listSends } from '../../session/exercises/exerciseAnswer';
 import { evaluateGoal } from '../../session/goals/goalEvaluation';
 import type { RunView } from '../../session/types';
 import { computeCorrectResponse } from '../questions/computeCorrectResponse';
+import { LOG_ANSWERS } from '../questions/logAnswers';
 import { isCorrectResponse } from '../questions/responses';
 import type { PlayableScene } from '../readLesson';
 import { finishSceneDryRun } from '../sceneDryRun';
@@ -41,7 +42,8 @@ function findTrivialRun(run: RunView, vary: SceneTemplate): string | null {
   const live = listLiveNodes(run);
   if (live.length < 2) return 'fewer than two nodes are up';
   const logs = new Set(live.map((id) => String(scenario.initial?.logs?.[id])));
-  if ((vary.logs ?? vary.zxids) && logs.size === 1) return 'all live servers have the same log';
+  if ((vary.logs ?? vary.leaderLogs ?? vary.zxids) && logs.size === 1)
+    return 'all live servers have the same log';
   if (scenario.timing !== 'textbook') return null;
   const starters = listStarters(run);
   if (
@@ -74,6 +76,10 @@ function findSceneFlaw(
   const of = ask.answer?.of;
   if (of === 'messages' && answer.value === 0) return 'no message of the kind in question is sent';
   if (answer.type !== 'nodes') return null;
+  if (vary.leaderLogs && LOG_ANSWERS.includes(of ?? ''))
+    return answer.value.length === 0 || answer.value.length === listLiveNodes(run).length - 1
+      ? 'the answer is no follower or every live follower'
+      : null;
   const dependsOnDraw = of === 'inQuorum' ? vary.partition : of === 'possibleWinners' && vary.logs;
   return dependsOnDraw && answer.value.length === listLiveNodes(run).length
     ? 'the answer is every live node'
@@ -154,7 +160,7 @@ export function findImpossibleLogs(
   { scenario, algorithm }: PlayableScene,
   vary: SceneTemplate,
 ): string | null {
-  const dependsOnDraw = (vary.logs ?? vary.nodes) !== undefined;
+  const dependsOnDraw = (vary.logs ?? vary.leaderLogs ?? vary.nodes) !== undefined;
   return dependsOnDraw && findInitialLogsWarning(scenario, algorithm) !== null
     ? 'no real run reaches the logs'
     : null;

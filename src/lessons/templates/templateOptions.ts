@@ -76,6 +76,8 @@ export function listTemplateOptions({ scenario, algorithm }: Base): readonly Tem
   if (fields.includes('starters'))
     add('starters', 'Who starts', starters === count ? 'all' : Math.max(1, starters), isPlain);
   if (fields.includes('logs')) add('logs', 'Logs', true, isPlain);
+  if (fields.includes('logs') && hasLeader && !isLeaderDown)
+    add('leaderLogs', 'Logs, keeping the leader', true, false);
   if (fields.includes('zxids')) add('zxids', 'Last zxids', true, isPlain);
   if (createDraws !== undefined) add('draws', 'Numbers drawn', true, isTextbook);
   if (fields.includes('capacities')) add('capacities', 'Capacities', true, true);

@@ -47,6 +47,7 @@ export function createTemplateSchema(object: ObjectSchemaFactory): FieldSchema<S
       ),
     ),
     logs: optionalKey(trueSchema),
+    leaderLogs: optionalKey(trueSchema),
     zxids: optionalKey(trueSchema),
     draws: optionalKey(trueSchema),
     capacities: optionalKey(trueSchema),

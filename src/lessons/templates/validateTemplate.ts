@@ -26,6 +26,8 @@ export function validateTemplate(
         `Use ${formatOrList(supported)}.`,
       );
   }
+  if (vary.logs && vary.leaderLogs)
+    report('leaderLogs', 'The logs can be drawn in only one way.', 'Keep "logs" or "leaderLogs".');
   const { algorithm, nodes, topology } = run.scenario;
   const count = getCandidateIds(nodes).length;
   const [fewest, most] = getBounds(vary.nodes ?? count);

@@ -15,6 +15,10 @@ export interface Givens {
   /** The live nodes on each side of the partition. */
   readonly sides: readonly (readonly string[])[];
   readonly logs: { readonly [id: string]: readonly number[] };
+  /** The initial leader, its term, and the number of writes that it gets. */
+  readonly leader: string;
+  readonly term: number;
+  readonly writes: number;
   /** Empty unless the scenario has a topology. */
   readonly edges: readonly (readonly string[])[];
   /** In the order of `ids`. */
@@ -34,6 +38,9 @@ export function readGivens(scenario: Scenario): Givens {
     sides:
       groups.length === 0 ? [live] : groups.map((group) => live.filter((id) => group.includes(id))),
     logs: initial.logs ?? {},
+    leader: initial.leader ?? '',
+    term: initial.terms?.[initial.leader ?? ''] ?? 0,
+    writes: commands.filter((command) => command.do === 'request').length,
     edges: (topology && buildTopology(topology, ids, seed))?.edges ?? [],
     capacities:
       typeof nodes === 'number' ? [] : nodes.map((node) => Number(node.params?.['capacity'])),
@@ -72,6 +79,21 @@ function countChangRoberts({ ids, starters }: Givens): number {
 function listSupporters({ live, logs }: Givens, candidate: string): readonly string[] {
   const rank = (id: string): number => logs[id]!.at(-1)! * 1000 + logs[id]!.length;
   return live.filter((id) => rank(id) <= rank(candidate));
+}
+
+/** The number of entries at the start of a server's log that the leader has too. */
+const countShared = ({ logs, leader }: Givens, id: string): number =>
+  logs[id]!.filter((term, at) => logs[leader]![at] === term).length;
+
+const listLagging = (givens: Givens): readonly string[] =>
+  givens.live.filter((id) => countShared(givens, id) < givens.logs[givens.leader]!.length);
+
+function findCommitIndex(givens: Givens): number {
+  const { logs, leader, term, writes } = givens;
+  const hasOwnEntry = writes > 0 || logs[leader]!.includes(term);
+  return hasOwnEntry && findMajoritySide(givens).includes(leader)
+    ? logs[leader]!.length + writes
+    : 0;
 }
 
 function findZooKeeperLeader(givens: Givens): string | null {
@@ -179,6 +201,14 @@ export const REFERENCE_ANSWERS: { readonly [id: string]: readonly ((givens: Give
           : null,
       (givens) =>
         givens.live.filter((id) => listSupporters(givens, id).length >= getQuorum(givens)),
+    ],
+    'raft-log': [
+      listLagging,
+      (givens) => countShared(givens, 'S2') + 1,
+      (givens) =>
+        listLagging(givens).filter((id) => countShared(givens, id) < givens.logs[id]!.length),
+      findCommitIndex,
+      findCommitIndex,
     ],
     'raft-quorums': [
       getQuorum,

@@ -77,6 +77,8 @@ export interface AskedTopics {
   readonly asksAnything: boolean;
   readonly asksWinner: boolean;
   readonly asksRounds: boolean;
+  /** True if a computed answer is about replicating the log. */
+  readonly asksLog: boolean;
   /** True if messages of this type are counted. Without a type, true if any are. */
   readonly counts: (type?: string) => boolean;
   /** True if the answer depends on the course of the run: on its messages or its rounds. */

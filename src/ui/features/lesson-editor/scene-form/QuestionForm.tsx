@@ -103,7 +103,12 @@ export function QuestionForm(props: Props): ReactNode {
 }
 
 const formatSpecName = (spec: AnswerSpec): string =>
-  [spec.of, spec.type !== 'node' && spec.messageType, spec.type === 'nodes' && spec.candidate]
+  [
+    spec.of,
+    spec.type !== 'node' && spec.messageType,
+    spec.type === 'nodes' && spec.candidate,
+    spec.type === 'number' && spec.follower,
+  ]
     .filter(Boolean)
     .join(': ');
 
