@@ -108,6 +108,12 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
         lab: { id: 'raft-election', minutes: 120 },
         cover: 'Split vote',
       },
+      {
+        lesson: 'raft-log',
+        summary: 'How a write is committed, and a log repaired',
+        practice: 'raft-log',
+        cover: 'The partition heals',
+      },
     ],
   },
   {
