@@ -187,7 +187,7 @@ test('explains the picture and the automatic speed', FULL, async ({ page }) => {
     await conclave.expectPlaying(true);
     await expect(pace).toContainText(/20× slower$/);
     await openMoment(conclave, await findMomentInClusterState('election', 'raft', 5));
-    await expect(pace).toContainText(/130× slower$/);
+    await expect(pace).toContainText(/77× slower$/);
     await conclave.play();
     await expect(pace.getByRole('button')).toHaveAttribute('data-tip', /^slow/i);
   });

@@ -55,6 +55,7 @@ export const plainRules: PlainRules<Params> = {
     },
   },
   options: [
+    { ids: ['ST4'], isOn: ({ initiators }) => initiators !== 'all' },
     { ids: ['SU2'], isOn: ({ shortcut }) => shortcut },
     { ids: ['ER2'], isOn: ({ incumbent }) => incumbent === 'coordinator' },
   ],

@@ -63,6 +63,17 @@ const textbookVariant = defineScenarios(base, {
     },
     scenario: { params: { shortcut: true }, commands: createCrashNoticedBy('n4'), shiftMs: 0 },
   },
+  'everyone-starts': {
+    title: 'All nodes start at once',
+    description:
+      'Five nodes start without a coordinator. n5 has the highest ID and announces itself at once, while the other four each send ELECTION to the nodes above them. Their messages are still being answered when n5 already leads.',
+    highlight: {
+      when: 'seated',
+      node: 'n5',
+      say: 'Four nodes started elections, but all now follow n5, which has the highest ID.',
+    },
+    scenario: { initial: null },
+  },
   'slow-answer': {
     title: 'Late OK message',
     description:

@@ -24,7 +24,16 @@ export interface PingParams {
   readonly pingEveryUs: Micros;
   /** How long a follower waits for a PONG. */
   readonly pingWaitUs: Micros;
+  readonly staggerPings?: boolean;
 }
+
+export const STAGGER_PINGS = {
+  default: false,
+  advanced: true,
+  label: 'Stagger pings',
+  help: 'Spreads the followers’ pings over the ping interval, so that one follower usually notices a crash well before the others. When this is off, several elections often run at once.',
+  source: 'Conclave’s default. The algorithms do not specify a failure detector',
+} as const;
 
 type PingMessages = { PING: object; PONG: object };
 type PingTimer = 'ping' | 'pingWait';
@@ -36,8 +45,11 @@ export const matchPingDetection = ({ heartbeatMs, replyMs }: DetectionTiming) =>
   pingWaitMs: replyMs,
 });
 
+/** Followers learn of a leader at about the same time. Unless their pings are staggered, they also miss it together. */
 export function startPinging(ctx: PingContext): void {
-  ctx.setTimer('ping', ctx.params.pingEveryUs);
+  const { pingEveryUs, staggerPings } = ctx.params;
+  const place = staggerPings ? ctx.all.indexOf(ctx.self) + 1 : ctx.all.length;
+  ctx.setTimer('ping', Math.ceil((pingEveryUs * place) / ctx.all.length));
 }
 
 /** Cancels the ping timer and stops waiting for any pending PONG. */

@@ -117,6 +117,8 @@ export interface LeaderlessExplanation extends TranslatablePhrase {
    * The time at which the wait ends, if known. It fills the `{{left, duration}}` placeholder in the sentence.
    */
   readonly until?: Deadline;
+  /** A variant that would have a leader again. The page offers it once no events remain. */
+  readonly betterVariant?: string;
 }
 
 /**

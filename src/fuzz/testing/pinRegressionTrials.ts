@@ -8,6 +8,10 @@ const hideNewRingParams = (params: readonly ParamSpec[] = []): readonly ParamSpe
     .map((spec) => (spec.name === 'initiators' ? { ...spec, choices: ['all', 'detector'] } : spec));
 
 export function pinRegressionTrials({ specialCase: _, ...algorithm }: Algorithm): Algorithm {
+  if (algorithm.id === 'bully') {
+    const added = ['initiators', 'staggerPings'];
+    return { ...algorithm, params: algorithm.params.filter(({ name }) => !added.includes(name)) };
+  }
   if (algorithm.variants === undefined) return algorithm;
   return {
     ...algorithm,

@@ -149,6 +149,7 @@ export const initialPageTexts = {
   'way.heal': 'Heal the network',
   'way.unhold': 'Release all events',
   'way.newSeed': 'New seed',
+  'way.variant': 'Try {{variant}}',
   'way.replay': 'Replay',
 
   'do.crash': 'Crash',

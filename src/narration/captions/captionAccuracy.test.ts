@@ -57,11 +57,19 @@ describe('captions match what happened in the run', async () => {
       pinRegressionTrials(ring),
       'words-811382291',
     ],
-    ['a leader is established and challenged in one instant', bully, 'words-894209742'],
-    ['a timeout changes while a node waits', bully, 'words-894209763'],
+    [
+      'a leader is established and challenged in one instant',
+      pinRegressionTrials(bully),
+      'words-894209742',
+    ],
+    ['a timeout changes while a node waits', pinRegressionTrials(bully), 'words-894209763'],
     ['only a paused node knows a leader', raft, 'words-811382176'],
     ['a read is confirmed while a server is not a member', raft, 'words-723232658'],
-    ['a PING is due before the last one has timed out', bully, 'words-723232664'],
+    [
+      'a PING is due before the last one has timed out',
+      pinRegressionTrials(bully),
+      'words-723232664',
+    ],
   ])('when %s', (_, algorithm, seed) => {
     expect(verifyTrialCaptions(algorithm, seed).wrong).toEqual([]);
   });

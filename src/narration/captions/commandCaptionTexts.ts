@@ -43,6 +43,7 @@ const basicCommandTexts = {
   crashManyRobs: '{{nodes, Node}} crash, so {{leader, node}} loses its majority.',
   crashLeader: '{{node, Node}}, the leader{for}, crashes.',
   crashBeliever: '{{node, Node}}, which believed it was the leader, crashes.',
+  crashWorking: '{{node, Node}}, the leader, crashes.',
   restart: '{{node, Node}} restarts.',
   restartMany: '{{nodes, Node}} restart.',
   restartLeads: '{{node, Node}} restarts and immediately becomes the leader{for}.',

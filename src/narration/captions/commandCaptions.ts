@@ -13,6 +13,7 @@ import type {
 import type { RunView } from '../../session/types';
 import { createPhraseWithTerm } from '../rounds/electionRoundLabels';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from '../key-events/keyEvent';
+import { findWorkingLeader } from '../cluster-status/workingLeader';
 import type { KeyEventDescription } from '../key-events/keyEvent';
 import { getRunHistory } from '../runHistoryIndex';
 import { capitalizeCommand, describeCommandOutcome } from '../../session/commands/describeCommand';
@@ -204,12 +205,12 @@ function describeCrash(
     );
   }
   const wasClaimingLeadership = summary.before.some((claim) => claim.node === node);
-  if (wasClaimingLeadership)
-    return createKeyEventDescription(
-      'crash',
-      targets,
-      createNarrationPhrase(`${what}Believer`, { node }),
-    );
+  if (wasClaimingLeadership) {
+    // A working leader has the crown, even if it is not established yet.
+    const isWorking = what === 'crash' && findWorkingLeader(run, summary.event) === node;
+    const key = isWorking ? 'crashWorking' : `${what}Believer`;
+    return createKeyEventDescription('crash', targets, createNarrationPhrase(key, { node }));
+  }
   return describeFault('crash', targets, createNarrationPhrase(what, { node }), summary);
 }
 

@@ -115,8 +115,8 @@ describe('getPlaybackCaption', () => {
       before = keyEvent;
     }
     expect(left.size).toBeGreaterThan(5);
-    expect(getPlaybackCaption(run, 1e6 + 1.79 * 37_500, 'auto').keyEvent?.kind).toBe('crash');
-    expect(getPlaybackCaption(run, 1e6 + 1.81 * 37_500, 'auto').keyEvent).toBeNull();
+    expect(getPlaybackCaption(run, 1e6 + 1.79 * 50_000, 'auto').keyEvent?.kind).toBe('crash');
+    expect(getPlaybackCaption(run, 1e6 + 1.81 * 50_000, 'auto').keyEvent).toBeNull();
     expect(getPlaybackCaption(run, 0, 'auto').keyEvent?.kind).toBe('electionOpened');
   });
 

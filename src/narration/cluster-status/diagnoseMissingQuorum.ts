@@ -16,13 +16,15 @@ import { listClaimants } from './workingLeader';
 
 export type StuckClusterSuggestedFix =
   | ('restart' | 'resume' | 'timeout' | 'freeDisk')
-  | ('heal' | 'unhold' | 'newSeed' | 'replay');
+  | ('heal' | 'unhold' | 'newSeed' | 'replay' | 'variant');
 
 export interface StuckClusterDiagnosis {
   readonly phrase: TranslatablePhrase;
   readonly remedy: StuckClusterSuggestedFix;
   /** The node that the suggested fix applies to, such as the node to restart. */
   readonly node?: NodeId;
+  /** The variant to open instead. */
+  readonly variant?: string;
 }
 
 export const isLinkedBothWays = ({ world }: RunView, a: NodeId, b: NodeId): boolean =>

@@ -145,6 +145,15 @@ describe('findDeadEnd', () => {
     expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'heal' });
   });
 
+  it('offers Multi-Paxos once the node that single-decree Paxos chose is down', () => {
+    const commands: readonly Command[] = [{ atMs: 500, do: 'crash', node: 'leader' }];
+    const run = new RecordedRun({ v: 2, algorithm: 'paxos', nodes: 5, commands }, paxos).runUntil(
+      6e6,
+    );
+    expect(formatDeadEnd(run)).toContain('the choice is final');
+    expect(findWhyRunIsStuck(run)).toMatchObject({ remedy: 'variant', variant: 'multi' });
+  });
+
   it('uses the singular when one node is up', () => {
     const run = createRun([CRASH('n1', 'n2', 'n3', 'n4')], { initial: { leader: 'n1' } }).runUntil(
       1.5e6,

@@ -83,6 +83,7 @@ function findAwaitedRepair(run: RunView): StuckClusterDiagnosis | null {
   const node = findLastCrashedNode(run, getDownCandidates(run));
   if (node !== null) {
     const own = algorithm.presentation.explainNoLeader?.(world);
+    if (own?.betterVariant) return { phrase: own, remedy: 'variant', variant: own.betterVariant };
     if (own?.values?.['node'] === node && !own.until)
       return { phrase: own, remedy: 'restart', node };
     // A restarted node cannot rejoin an election that runs only once.

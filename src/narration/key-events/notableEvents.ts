@@ -125,9 +125,14 @@ function countSentUntil(run: RunView, us: Micros): number {
 
 /**
  * Returns true if a notable message that was sent less than `spanUs` ago is still in flight at
- * `us`.
+ * `us`. `isIgnored` leaves out the messages that an event sent.
  */
-export function hasNotableMessageInFlight(run: RunView, us: Micros, spanUs: Micros): boolean {
+export function hasNotableMessageInFlight(
+  run: RunView,
+  us: Micros,
+  spanUs: Micros,
+  isIgnored?: (run: RunView, event: number) => boolean,
+): boolean {
   const end = countSentUntil(run, us);
   const first = countSentUntil(run, us - spanUs);
   if (first === end) return false;
@@ -140,8 +145,9 @@ export function hasNotableMessageInFlight(run: RunView, us: Micros, spanUs: Micr
     if (agreed && kinds[index] === ROUTINE) continue;
     const sent = run.trace.sent(index);
     if (sent.endedBy >= 0 && sent.endedUs <= us) continue;
-    if (classifyMessage(run, index) === SPECIAL) return true;
-    if (isInformative(run, index, sent, events)) return true;
+    const isNotable =
+      classifyMessage(run, index) === SPECIAL || isInformative(run, index, sent, events);
+    if (isNotable && !isIgnored?.(run, sent.sentBy)) return true;
   }
   return false;
 }

@@ -59,19 +59,20 @@ describe('computeAutoSpeed', () => {
     expect(computeAutoPlaybackSpeed(run, 9.5e5)).toEqual({ msPerSecond: 50, why: 'default' });
   });
 
-  it('plays the longest detection timeout in 8 s while there is no leader', () => {
-    expect(computeAutoPlaybackSpeed(run, 1.05e6)).toEqual({
-      msPerSecond: 300 / 8,
+  it('plays the longest detection timeout in 4 s while there is no leader', () => {
+    const slow = createRun(1, { params: { heartbeatMs: 100 } }).runUntil(3e6);
+    expect(computeAutoPlaybackSpeed(slow, 1.05e6)).toEqual({
+      msPerSecond: 300 / 4,
       why: 'paceElection',
     });
-    expect(computeAutoPlaybackSpeed(run, 100_000).why).toBe('paceElection');
+    expect(computeAutoPlaybackSpeed(slow, 100_000).why).toBe('paceElection');
   });
 
-  it('plays the shortest delay in 0.6 s while a notable message is in flight', () => {
+  it('plays the shortest delay in 0.4 s while a notable message is in flight', () => {
     const us = (second?.fromUs ?? 0) - 1000;
     const slow = computeAutoPlaybackSpeed(run, us);
     expect(slow.why).toBe('paceMessage');
-    expect(slow.msPerSecond).toBeCloseTo(5 / 0.6, 9);
+    expect(slow.msPerSecond).toBeCloseTo(5 / 0.4, 9);
     expect(computeAutoPlaybackSpeed(run, (first?.fromUs ?? 0) + 20_000).why).toBe('default');
   });
 
@@ -170,7 +171,7 @@ describe('a Raft election at Auto speed', () => {
     expect(median(spans)).toBeLessThan(9);
   });
 
-  it('shows each vote message for at least 0.6 s', () => {
+  it('shows each vote message for at least 0.4 s', () => {
     let shortest = Infinity;
     for (const run of runs.slice(0, 30)) {
       for (let index = 0; index < run.trace.sends; index++) {
@@ -179,8 +180,8 @@ describe('a Raft election at Auto speed', () => {
         shortest = Math.min(shortest, computeAutoPlaybackSeconds(run, sentUs, endedUs));
       }
     }
-    expect(shortest).toBeGreaterThanOrEqual(0.6);
-    expect(shortest).toBeLessThan(0.7);
+    expect(shortest).toBeGreaterThanOrEqual(0.4);
+    expect(shortest).toBeLessThan(0.5);
   });
 
   it('takes the computed time when played frame by frame, without skipping any vote message', () => {
@@ -203,7 +204,7 @@ describe('a Raft election at Auto speed', () => {
         const { fate, endedUs } = run.trace.sent(sent);
         // The message must be visible for nearly its intended time. The margin allows for one lost
         // frame at each end and part of a playback substep.
-        if (fate === 'delivered' && endedUs <= at.exactUs) expect(seconds).toBeGreaterThan(0.53);
+        if (fate === 'delivered' && endedUs <= at.exactUs) expect(seconds).toBeGreaterThan(0.33);
       }
       expect(seen.size).toBeGreaterThan(3);
     }
@@ -213,9 +214,9 @@ describe('a Raft election at Auto speed', () => {
 describe('advanceAutoPlayback', () => {
   it('keeps fractions of a microsecond and stops when the event budget runs out', () => {
     const run = createRun(1).runUntil(1e6).setPlayhead(1e6);
-    let at = { exactUs: 1e6, msPerSecond: 37.5 };
+    let at = { exactUs: 1e6, msPerSecond: 50 };
     for (let i = 0; i < 1000; i++) at = advanceAutoPlayback(run, at, 1e-5, 10);
-    expect(at.exactUs).toBeCloseTo(1e6 + 1000 * 1e-5 * 37_500, 3);
+    expect(at.exactUs).toBeCloseTo(1e6 + 1000 * 1e-5 * 50_000, 3);
     const stuck = Object.create(run, { advanceTo: { value: () => false } }) as RecordedRun;
     expect(advanceAutoPlayback(stuck, at, 1, 10)).toMatchObject({
       arrived: false,
@@ -232,7 +233,7 @@ describe('a Bully election at Auto speed', () => {
     ).runUntil(5e6),
   );
 
-  it('shows each ELECTION, OK and COORDINATOR message for at least 0.6 s', () => {
+  it('shows each ELECTION, OK and COORDINATOR message for at least 0.4 s', () => {
     let shortest = Infinity;
     let shown = 0;
     for (const run of runs.slice(0, 10)) {
@@ -244,18 +245,18 @@ describe('a Bully election at Auto speed', () => {
       }
     }
     expect(shown).toBeGreaterThan(100);
-    expect(shortest).toBeGreaterThanOrEqual(0.6);
-    expect(shortest).toBeLessThan(0.7);
+    expect(shortest).toBeGreaterThanOrEqual(0.4);
+    expect(shortest).toBeLessThan(0.5);
   });
 
-  it('takes a median of less than 30 s from crash to new leader', () => {
+  it('takes a median of 3 to 9 s from crash to new leader', () => {
     const spans = runs.flatMap((run) => {
       const period = run.leadershipPeriods.find(({ fromUs }) => fromUs > 1e6);
       return period === undefined ? [] : [computeAutoPlaybackSeconds(run, 1e6, period.fromUs)];
     });
     expect(spans.length).toBe(30);
-    expect(median(spans)).toBeGreaterThan(5);
-    expect(median(spans)).toBeLessThan(30);
+    expect(median(spans)).toBeGreaterThan(3);
+    expect(median(spans)).toBeLessThan(9);
   });
 });
 

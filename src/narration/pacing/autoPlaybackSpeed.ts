@@ -9,6 +9,7 @@ import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import { hasNotableMessageInFlight } from '../key-events/notableEvents';
 import { hasRounds } from '../rounds/rounds';
+import { isFoldedEvent } from '../steps/foldedEvents';
 import { findWorkingLeader } from '../cluster-status/workingLeader';
 
 /**
@@ -34,12 +35,12 @@ const PLAYBACK_SECONDS_PER_HEARTBEAT = 1;
  * While there is no leader, Auto playback shows the longest failure detection timeout in this many
  * seconds.
  */
-export const PLAYBACK_SECONDS_PER_DETECTION_TIMEOUT = 8;
+export const PLAYBACK_SECONDS_PER_DETECTION_TIMEOUT = 4;
 /**
  * Auto playback slows down so that even the fastest non-routine message is visible for this many
  * seconds.
  */
-export const PLAYBACK_SECONDS_PER_MESSAGE = 0.6;
+export const PLAYBACK_SECONDS_PER_MESSAGE = 0.4;
 /**
  * A message stops slowing playback once it has been in flight for this multiple of the mean network
  * delay.
@@ -86,7 +87,12 @@ export function computeAutoPlaybackSpeed(run: RunView, us: Micros): AutoPlayback
   if (
     flight < slowest &&
     shouldSlowForMessages &&
-    hasNotableMessageInFlight(run, us, MAX_MESSAGE_DELAYS_IN_SLOW_MOTION * run.delayUs.mean)
+    hasNotableMessageInFlight(
+      run,
+      us,
+      MAX_MESSAGE_DELAYS_IN_SLOW_MOTION * run.delayUs.mean,
+      isFoldedEvent,
+    )
   ) {
     return { msPerSecond: flight, why: isHeld ? 'paceHeld' : 'paceMessage' };
   }

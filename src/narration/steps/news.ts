@@ -16,6 +16,7 @@ import { endsElectionMessage } from '../key-events/notableEvents';
 import { createNarrationPhrase } from '../phraseFormat';
 import { getRunHistory } from '../runHistoryIndex';
 import { getChapters, isToldInRounds } from './chapters';
+import { identify } from './identifySentence';
 
 /**
  * Most important first. A `fault` is any command that changes the cluster, and an `outcome` a change
@@ -225,13 +226,6 @@ function isMainStep(
   );
 }
 
-/** Identifies a sentence by its key and the values that its text shows. */
-function identify(run: RunView, { key, values = {} }: TranslatablePhrase): string {
-  const text = run.algorithm.presentation.texts.en[key];
-  const shown = Object.entries(values).filter(([name]) => text?.includes(`{{${name}`) ?? true);
-  return JSON.stringify([key, shown]);
-}
-
 /** Returns what is new about an event, with the best caption first. */
 function listTellings(
   run: RunView,
@@ -313,6 +307,17 @@ function isAlone(run: RunView, event: number): boolean {
   return true;
 }
 
+/** True if the event's node learns of a leader from that leader, which has crashed meanwhile. */
+function followsCrashedSender(run: RunView, event: number): boolean {
+  const sent = run.trace.messageOf(event);
+  if (sent < 0) return false;
+  const { from, to } = run.trace.sent(sent);
+  const history = getRunHistory(run);
+  const follows = (events: number): boolean =>
+    history.node(to).belief.after(events).leader === from;
+  return !history.node(from).up.after(event) && !follows(event) && follows(event + 1);
+}
+
 /** No step's sentence is told twice, and a routine step only once, after an election. */
 function tellStep(
   run: RunView,
@@ -329,9 +334,13 @@ function tellStep(
     stops = mainSteps && { first: mainSteps },
   } = run.algorithm.presentation;
   if (stops === undefined && !endsElectionMessage(run, event)) return null;
+  // The same step for the next leader is the one to tell.
+  if (stops !== undefined && followsCrashedSender(run, event)) return null;
   const phrase = describeEvent(run, event);
   const isEach = stops === undefined || findStepName(stops.each ?? [], phrase) !== undefined;
   const alike = isEach ? chapterNews.findLast((one) => one.phrase.key === phrase.key) : undefined;
+  // A node's message to itself is not drawn.
+  if (isEach && run.trace.kind(event) === 'deliver' && run.trace.messageOf(event) < 0) return null;
   // One node stands for all that take the same step at once.
   if (alike?.us === run.trace.timeUs(event)) return null;
   if (alike && chapterNews.length >= REPEAT_LIMITS[isAlone(run, event) ? 'alone' : 'together'])

@@ -1,4 +1,4 @@
-/** Selects the events that steps tell. The others are routine, or lost or queued messages. */
+/** Selects the events that steps tell. The others are routine, folded, or lost or queued messages. */
 import { COMMANDS } from '../../engine/commands/commandTable';
 import type { RunView } from '../../session/types';
 import { getKeyEvents } from '../key-events/keyEventList';
@@ -8,6 +8,7 @@ import { isUnusedReply } from '../key-events/notableEvents';
 import { hasRounds } from '../rounds/rounds';
 import { getRunHistory } from '../runHistoryIndex';
 import { createEventCache } from './eventCache';
+import { isFoldedEvent } from './foldedEvents';
 import { iterateNews } from './news';
 
 const isUnused = createEventCache(isUnusedReply);
@@ -57,7 +58,7 @@ function isStepEvent(run: RunView, event: number, isNews: boolean): boolean {
   if (kind === 'drop' || kind === 'arrive')
     return getRunHistory(run).hasFacts(event) || (isNews && isViolation(run, event));
   if (kind === 'command') return !isToldByItsEffect(run, event);
-  return isNews || !isUnused(run, event);
+  return isNews || !(isUnused(run, event) || isFoldedEvent(run, event));
 }
 
 /** Returns the nearest event of a step, starting at `from` in the direction `by`, or -1. */

@@ -372,7 +372,8 @@ const changes: Statements = {
     isEvery(v.nodes || v.node, (id) => getBefore(id).up && !get(id).up),
   'wipeMany* wipeKeep* wipeDown': ({ get }, v) => isEvery(v.nodes || v.node, (id) => !get(id).up),
   'crashLeader powerLeader wipeLeader': ({ was }, v) => isEstablishedLeader(was, v.node, v.attempt),
-  '*Believer': ({ was }, v) => believesItIsLeader(was, v.node) && !isEstablishedLeader(was, v.node),
+  '*Believer crashWorking': ({ was }, v) =>
+    believesItIsLeader(was, v.node) && !isEstablishedLeader(was, v.node),
   '*Robs': (e, { leader }) =>
     isEstablishedLeader(e.was, leader) &&
     !isEstablishedLeader(e.now, leader) &&

@@ -31,7 +31,7 @@ const CATALOG: { readonly [group: string]: { readonly [id: string]: string } } =
   },
   'General networks': {
     floodmax: 'Nodes flood the highest ID',
-    echo: 'Higher waves stop lower ones',
+    echo: 'A wave spreads and echoes back',
     tree: 'IDs travel in from the leaves',
     wireless: 'The best-resourced node wins',
   },
@@ -69,6 +69,10 @@ const VARIANT_SHORTCUTS: { readonly [group: string]: readonly CatalogEntry[] } =
  * they do not identify it: a run without them still belongs to the entry.
  */
 const OPENINGS: { readonly [id: string]: AlgorithmSetup['params'] } = {
+  bully: { initiators: 'third', staggerPings: true },
+  paxos: { proposers: 'one' },
+  echo: { initiators: 'first' },
+  tree: { initiators: 'first' },
   // Coordination services.
 };
 

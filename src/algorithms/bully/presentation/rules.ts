@@ -187,6 +187,16 @@ export const rules: TypedRuleTable<State, Params> = {
     },
     getValues: ({ step, after }) => ({ leads: after.leader === step.node, leader: after.leader }),
   },
+  ST4: {
+    ...START,
+    source: 'Scenario setup (parameter: initiators)',
+    if: createRuleCondition('i is not an initiator', ({ initiators }) =>
+      formatPseudocodeValue(initiators),
+    ),
+    lines: ['at the first start, if i is not an initiator: only start pingWait'],
+    row: 'start[s|] and wait[s|]',
+    caption: '{{node, Node}} starts up and waits for another node to begin an election.',
+  },
   ...createPingRules({
     lines: [
       'every pingEvery, if i is a follower:',

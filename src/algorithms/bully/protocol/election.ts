@@ -179,8 +179,19 @@ function onPingTimeout(state: State, ctx: Context): void {
 // Startup.
 
 function onStart(state: State, ctx: Context): void {
-  if (ctx.params.waitsToStart) ctx.becomes('follower', 'waits');
-  else onRestart(state, ctx);
+  const { waitsToStart, initiators, pingEveryUs, pingWaitUs } = ctx.params;
+  if (waitsToStart) ctx.becomes('follower', 'waits');
+  else if (ctx.when('ST4', !isInitiator(ctx), { initiators })) {
+    ctx.becomes('follower', 'waits');
+    // The initiator may be down or cut off.
+    startTimeout(state, 'pingWait', pingEveryUs + pingWaitUs, ctx);
+  } else onRestart(state, ctx);
+}
+
+/** With fewer than three nodes, the lowest stands in for the third-highest. */
+function isInitiator(ctx: Context): boolean {
+  const above = Math.min(2, ctx.peers.length);
+  return ctx.params.initiators === 'all' || getHigherNodes(ctx).length === above;
 }
 
 /** No state survives a crash, so a restarted node holds an election like a new one. */

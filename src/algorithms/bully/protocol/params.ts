@@ -1,6 +1,7 @@
 /** The parameters of textbook Bully. Durations are measured on each node's own clock. */
 import type { ScenarioParams, TextbookTiming } from '../../../engine/protocol';
 import type { DerivedParams, ParamDefinitions } from '../../../sdk/params';
+import { STAGGER_PINGS } from '../../shared/pingFailureDetector';
 
 export const params = {
   okWaitMs: {
@@ -62,6 +63,15 @@ export const params = {
     source:
       'Coulouris et al.: any process that receives ELECTION starts an election. Replying with COORDINATOR is a common optimization',
   },
+  initiators: {
+    default: 'all',
+    choices: { all: 'all nodes', third: 'the third-highest node' },
+    label: 'Initiators',
+    help: 'Which nodes start an election when the run begins. Any other node waits for one ping interval and one ping timeout, and then starts its own if it still has no coordinator. A restarted node never waits.',
+    source:
+      'Coulouris et al.: every process that starts up holds an election. In the figure of Tanenbaum and van Steen, only the third-highest live process starts one',
+  },
+  staggerPings: STAGGER_PINGS,
 } as const satisfies ParamDefinitions;
 
 export function deriveParams(_resolved: object, given: ScenarioParams) {

@@ -218,6 +218,7 @@ describe('captions', () => {
       collectKeys(run.to(8000));
     }
     collectKeys(startPresetRun('highest-returns').to(3000));
+    collectKeys(startScenarioRun({ ...base, params: { initiators: 'third' } }).to(1));
     // Stop at the late OK message, because its caption depends on the cluster state at that moment.
     collectKeys(startPresetRun('short-wait').to(560));
     const commands: readonly Command[] = [

@@ -31,6 +31,14 @@ describe('presets', () => {
     },
   );
 
+  it('everyone-starts: four nodes send ELECTION, and the last OK is sent after n5 has declared itself', () => {
+    const run = startPresetRun('everyone-starts').to(500);
+    expect(run.sends('ELECTION').filter((send) => send.endsWith('@0'))).toHaveLength(10);
+    expect(run.sends('COORDINATOR')).toEqual(['n5>n1@0', 'n5>n2@0', 'n5>n3@0', 'n5>n4@0']);
+    expect(run.sends('OK')).toHaveLength(10);
+    expect(run.nodesInRole('leader')).toEqual(['n5']);
+  });
+
   it('leader-crashes: all four followers detect the crash at the next ping, and only n4 gets no OK', () => {
     const run = startPresetRun('leader-crashes').to(1049);
     expect(run.beliefs()).toEqual(['n1>n5', 'n2>n5', 'n3>n5', 'n4>n5']);

@@ -175,7 +175,7 @@ function describeElection({ candidates, node }: WorldView): TranslatablePhrase |
 export const highestIdPresentation: PresentationOptions = {
   ...changRobertsPresentation,
   stops: { first: ['SU1', 'HI2', 'HI3', 'HI4', 'HI7', 'PA3', 'PA6'] },
-  mainSteps: ['ST1', 'SU1', 'HI2', 'HI3', 'HI4', 'HI5', 'HI7', 'PA3', 'PA6'],
+  mainSteps: ['ST1', 'SU1', 'HI2', 'HI3', 'HI4', 'HI7', 'PA3', 'PA6'],
   roles: {
     ...shared.roles,
     running: { label: 'initiator', glyph: 'hand' },

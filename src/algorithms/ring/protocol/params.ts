@@ -1,6 +1,7 @@
 /** The parameters of the ring elections. Durations are measured on each node's own clock. */
 import type { ScenarioParams } from '../../../engine/protocol';
 import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../sdk/params';
+import { STAGGER_PINGS } from '../../shared/pingFailureDetector';
 
 type Variant =
   | 'chang-roberts'
@@ -80,16 +81,8 @@ const ping = {
   },
 } satisfies ParamDefinitions;
 
-const staggerPings = {
-  default: false,
-  advanced: true,
-  label: 'Stagger pings',
-  help: 'Spreads the followers’ pings over the ping interval, so that one follower usually notices a crash well before the others. When this is off, several elections often run at once.',
-  source: PING_OPTIONS.source,
-} as const;
-
 /** Chang-Roberts can optionally skip crashed nodes and retry an election. */
-export const params = { ...election, ackWaitMs, restartMs, ...ping, staggerPings };
+export const params = { ...election, ackWaitMs, restartMs, ...ping, staggerPings: STAGGER_PINGS };
 
 /** The circulating list does both by default. */
 export const listParams = {
@@ -106,7 +99,7 @@ export const highestIdParams = {
     ...listParams.restartMs,
     help: 'How long a node without a leader waits for an announcement before it starts a new election. When this is off, the initiator’s crash goes undetected.',
   },
-  staggerPings: { ...staggerPings, default: true },
+  staggerPings: { ...STAGGER_PINGS, default: true },
 } as const;
 
 /**

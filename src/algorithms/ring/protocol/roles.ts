@@ -2,8 +2,8 @@
  * Role transitions that all ring elections share: becoming a candidate, becoming a relay and
  * adopting a leader. Each protocol decides for itself which node wins.
  */
-import type { Micros, NodeId } from '../../../engine/protocol';
-import { stopPinging } from '../../shared/pingFailureDetector';
+import type { NodeId } from '../../../engine/protocol';
+import { startPinging, stopPinging } from '../../shared/pingFailureDetector';
 import { findNodeById } from './ids';
 import type { RingContext, State } from './types';
 
@@ -48,18 +48,7 @@ export function adoptLeader(s: State, leader: NodeId | null, why: string, ctx: R
   const isLeader = leader === ctx.self;
   ctx.becomes(isLeader ? 'leader' : 'follower', why);
   ctx.believes(leader, leader === null ? null : ctx.rank(leader));
-  if (!isLeader) ctx.setTimer('ping', getFirstPingDelayUs(ctx));
-}
-
-/**
- * Followers learn of a leader one hop apart. Unless their pings are staggered, each misses the leader
- * just as its predecessor's ELECTION arrives, and many elections run at once.
- */
-function getFirstPingDelayUs({ params, all, self }: RingContext): Micros {
-  const { pingEveryUs, staggerPings } = params;
-  return staggerPings
-    ? Math.ceil((pingEveryUs * (all.indexOf(self) + 1)) / all.length)
-    : pingEveryUs;
+  if (!isLeader) startPinging(ctx);
 }
 
 /** Adopts the node with the given numeric ID as the leader. */

@@ -39,7 +39,8 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
 
   if (inLesson) return <div className="next" />;
   if (end !== null) {
-    const label = t(`way.${end.remedy}`, { node: end.node ?? '' });
+    const variant = session.algorithm.presentation.texts.en[`variant.${end.variant}`];
+    const label = t(`way.${end.remedy}`, { node: end.node ?? '', variant });
     return (
       <div className="next">
         <Button variant="primary" icon={ArrowRight} onPress={() => applyRemedy(app, end)}>
@@ -70,7 +71,7 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   );
 }
 
-function applyRemedy(app: App, { remedy, node }: StuckClusterDiagnosis): void {
+function applyRemedy(app: App, { remedy, node, variant }: StuckClusterDiagnosis): void {
   const { controls } = app;
   switch (remedy) {
     case 'restart':
@@ -87,6 +88,11 @@ function applyRemedy(app: App, { remedy, node }: StuckClusterDiagnosis): void {
     case 'unhold':
       controls.unhold();
       break;
+    case 'variant':
+      return controls.edit({
+        algorithm: app.session.scenario.algorithm,
+        params: { variant: variant! },
+      });
     case 'newSeed':
       return controls.newSeed();
     case 'replay':

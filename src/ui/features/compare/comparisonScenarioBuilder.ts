@@ -5,6 +5,7 @@
 import type { Algorithm, Json, ParamSpec } from '../../../engine/protocol';
 import {
   getMenuEntry,
+  getOpeningSetup,
   getParamsForVariant,
   menuEntries,
 } from '../../../scenario/library/algorithmCatalog';
@@ -30,6 +31,7 @@ import { isExercise } from '../../../session/exercises/exerciseAnswer';
 import type { ParamDraft } from '../settings/paramFormValues';
 import {
   paramValueToDraft,
+  isOfferedValue,
   isSameParamValue,
   paramDraftToValue,
 } from '../settings/paramFormValues';
@@ -144,6 +146,17 @@ function omitNodeParam({ nodes }: Scenario, name: string): Scenario['nodes'] {
   );
 }
 
+/** Returns the run's parameters of the menu's opening that the variant has too, so that both clusters start alike. */
+function keepOpening(run: Scenario, baseAlgorithm: Algorithm, variant: string): Scenario['params'] {
+  const { params: opening = {} } = getOpeningSetup({ ...getEntryOf(run), params: {} });
+  const specs = getVariantFormSpec(baseAlgorithm, variant).params;
+  return Object.fromEntries(
+    Object.entries(opening).filter(
+      ([name, value]) => run.params?.[name] === value && isOfferedValue(specs, name, value),
+    ),
+  );
+}
+
 /**
  * Builds the scenario to compare with. Fails if the chosen parameter value is invalid or equals the
  * current value.
@@ -156,8 +169,8 @@ export function buildComparisonScenario(
   const listed = getMenuEntry(choice.id);
   const variant = choice.of === 'algorithm' ? choice.variant : undefined;
   const entry =
-    variant === undefined
-      ? listed
+    variant === undefined || variant === getNamedVariant(listed)
+      ? getOpeningSetup(listed)
       : { ...listed, params: { ...getParamsForVariant(listed, variant), variant } };
   const target =
     choice.of === 'variant'
@@ -182,7 +195,10 @@ export function buildComparisonScenario(
       const own =
         run.timing === 'textbook'
           ? getExerciseParamsFor(fitted, baseAlgorithm, target)
-          : getParamsForVariant(run, choice.id);
+          : {
+              ...keepOpening(run, baseAlgorithm, choice.id),
+              ...getParamsForVariant(run, choice.id),
+            };
       return { ok: true, value: { ...rest, params: { ...own, variant: choice.id } } };
     }
     case 'param': {

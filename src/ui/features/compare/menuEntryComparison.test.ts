@@ -1,6 +1,7 @@
 /** Compare offers the entries of the algorithm menu, with the menu's parameters and names. */
 import { assert, expect, it } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
+import { getMenuEntry, getOpeningSetup } from '../../../scenario/library/algorithmCatalog';
 import type { Scenario } from '../../../scenario/types';
 import { getComparedClusterNames } from './clusterNames';
 import type { ComparisonChoice } from './comparisonScenarioBuilder';
@@ -16,7 +17,10 @@ async function build(run: Scenario, choice: ComparisonChoice): Promise<Scenario>
 
 it('compares the two Chubby entries with each other', async () => {
   const voting = await build(service, { of: 'algorithm', id: 'chubby-voting' });
-  expect(await build(voting, { of: 'algorithm', id: 'chubby' })).toEqual(service);
+  expect(await build(voting, { of: 'algorithm', id: 'chubby' })).toEqual({
+    ...service,
+    ...getOpeningSetup(getMenuEntry('chubby')),
+  });
   expect(
     listComparableEntries(voting).filter(({ algorithm }) => algorithm === 'chubby'),
   ).toMatchObject([{ id: 'chubby' }]);
@@ -34,4 +38,10 @@ it('lets Chang-Roberts skip dead nodes beside the menu’s Ring, but not beside 
   expect((await build(ring, choice)).params).toMatchObject({ ackWaitMs: 50 });
   const peterson = { ...ring, params: { variant: 'peterson' } };
   expect((await build(peterson, choice)).params).toEqual({ variant: 'chang-roberts' });
+});
+
+it('opens an entry as the menu does, and a variant without a choice that it lacks', async () => {
+  const paxos = await build(service, { of: 'algorithm', id: 'paxos' });
+  expect(paxos.params).toEqual({ proposers: 'one' });
+  expect((await build(paxos, { of: 'variant', id: 'multi' })).params).toEqual({ variant: 'multi' });
 });

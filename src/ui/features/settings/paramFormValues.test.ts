@@ -94,6 +94,13 @@ it('switching variants keeps changed values and uses the new defaults for the re
   expect(paramDraftsToValues([next[0]!, next[1]!], set)).toEqual({ x: 60, limit: 5 });
 });
 
+it('switching variants drops a choice that the new variant lacks', () => {
+  const before = [{ ...WHO, default: 'all', choices: ['all', 'one'] }];
+  const next = [{ ...WHO, default: 'all', choices: ['all'] }];
+  const drafts = paramValuesToDrafts(before, { [WHO.name]: 'one' });
+  expect(migrateParamDraftsToVariant(next, before, drafts)).toEqual(paramValuesToDrafts(next, {}));
+});
+
 describe('every algorithm and variant', () => {
   it('omits defaults from the scenario and documents every parameter', async () => {
     let fields = 0;

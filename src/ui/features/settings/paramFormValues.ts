@@ -129,10 +129,18 @@ export function migrateParamDraftsToVariant(
   const kept = { ...startValues };
   for (const spec of before) {
     const value = values[spec.name];
-    if (value !== undefined && !isSameParamValue(spec, value, spec.default))
-      kept[spec.name] = value;
+    if (value === undefined || isSameParamValue(spec, value, spec.default)) continue;
+    if (isOfferedValue(next, spec.name, value)) kept[spec.name] = value;
   }
   return paramValuesToDrafts(next, kept);
+}
+
+/** False if there is no such parameter, or the value is a choice that it lacks. */
+export function isOfferedValue(specs: readonly ParamSpec[], name: string, value: Json): boolean {
+  const spec = specs.find((one) => one.name === name);
+  return (
+    spec !== undefined && (typeof value !== 'string' || (spec.choices?.includes(value) ?? true))
+  );
 }
 
 /** Returns the values that differ from `before`. */

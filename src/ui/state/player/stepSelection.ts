@@ -17,8 +17,10 @@ import type { Audience, GuideReader } from '../stores/guideTypes';
 
 /** Even a short caption needs the time to find its nodes in the picture. */
 const MIN_STEP_MS = 2500;
+/** The picture stands still for this long at a main step. The rest of its caption is read while its messages travel. */
+const STILL_MS = 1000;
 const MIN_OUTCOME_MS = 1500;
-/** How long a main step's caption stays after the wait, so that no other flashes up before the next step. */
+/** How long a main step's caption stays once it has been read, so that no other flashes up before the next step. */
 const LINGER_MS = 5000;
 
 export interface StepTiming {
@@ -84,8 +86,10 @@ export function timeStep(
   // The explanation of a stuck run hides every other caption.
   if (findWhyRunIsStuck(run) !== null) return { waitMs: 0, unreadMs: 0, heldMs: 0 };
   const readingMs = getSkimmingTimeMs(run, caption);
-  if (importance === 'main')
-    return { waitMs: Math.max(MIN_STEP_MS, readingMs), unreadMs: 0, heldMs: LINGER_MS };
+  if (importance === 'main') {
+    const unreadMs = Math.max(MIN_STEP_MS, readingMs) - STILL_MS;
+    return { waitMs: STILL_MS, unreadMs, heldMs: unreadMs + LINGER_MS };
+  }
   // The effect of a fault or of a new leader is best seen in motion.
   const unreadMs = Math.max(MIN_OUTCOME_MS, readingMs);
   return { waitMs: 0, unreadMs, heldMs: Math.max(MIN_STEP_MS, unreadMs) };

@@ -1,6 +1,7 @@
 /** Plays an entry of the algorithm menu as the page does, and presses Crash leader as soon as the crown appears. */
 import { hasPrimary, listCrowned } from '../../../measure/clusterStatus';
 import { getStatusAfter } from '../../../measure/statusHistory';
+import { getRunHistory } from '../../../narration/runHistoryIndex';
 import { describeRow, formatRow } from '../../../narration/steps/rowText';
 import { listSteps } from '../../../narration/steps/stepList';
 import { getOpeningSetup } from '../../../scenario/library/algorithmCatalog';
@@ -27,7 +28,7 @@ export interface Opening {
   readonly first: Election;
   /** Begins with the crash. */
   readonly failover: Election;
-  /** The failover's rows that go back to messages from before the crash, other than the leader's own. */
+  /** The failover's rows that go back to messages from before the crash, other than the news of who led. */
   readonly leftovers: readonly string[];
 }
 
@@ -64,9 +65,17 @@ export async function measureOpening(
   const failover = playToCrown(crash);
   const isLeftover = (event: number): boolean => {
     if (trace.messageOf(event) < 0) return false;
-    const { sentBy, from } = trace.sent(trace.messageOf(event));
-    return sentBy < crash ? run.world.node(from).up : isLeftover(sentBy);
+    const { sentBy } = trace.sent(trace.messageOf(event));
+    return sentBy < crash || isLeftover(sentBy);
   };
-  const leftovers = listSince(crash).filter(({ events }) => events.some(isLeftover));
+  const history = getRunHistory(run);
+  const isAnnouncement = (event: number): boolean => {
+    const { belief } = history.node(run.world.ids[trace.actorOf(event)]!);
+    const [was, is] = [belief.after(event).leader, belief.after(event + 1).leader];
+    return was !== is && is !== null && !run.world.node(is).up;
+  };
+  const leftovers = listSince(crash).filter(({ events }) =>
+    events.some((event) => isLeftover(event) && !isAnnouncement(event)),
+  );
   return { first, failover, leftovers: leftovers.map(format) };
 }

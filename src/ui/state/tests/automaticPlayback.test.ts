@@ -16,7 +16,7 @@ it.each([
   [{ algorithm: 'raft' }, 'E1 RV4 RVR3 AE3 L3'],
   [
     editScenario({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' }, getEntryById('ring')),
-    'SU1 HI3 HI2 PA3 HI4 HI5 PI1',
+    'SU1 HI3 HI2 PA3 HI4 PI1',
   ],
   [{ algorithm: 'chubby', params: { clients: 0 } }, 'PR1 EL1 VR2 VO3 RN2 RN1 RN3'],
   [{ algorithm: 'successor-watch' }, 'CK4 LD1 LD2 CK1 CK2'],

@@ -1,28 +1,63 @@
 /**
- * Measures how each entry of the algorithm menu opens, and checks the table in docs/results/openings.md.
- * `-u` regenerates the rows of the entries that ran.
+ * Measures how each entry of the algorithm menu opens, and checks the tables in docs/results/openings.md.
+ * `-u` regenerates the rows of the entries that ran, and `SHOW_STEPS=1` prints their steps.
  *
  * @module-tag full
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { isUpdating } from '../../../lib/testing/isUpdating';
-import { menuEntries } from '../../../scenario/library/algorithmCatalog';
-import type { Election } from '../testing/measureOpening';
+import { getMenuEntry, menuEntries, menuGroups } from '../../../scenario/library/algorithmCatalog';
+import type { Election, Opening } from '../testing/measureOpening';
 import { measureOpening } from '../testing/measureOpening';
 
 const PAGE = new URL('../../../../docs/results/openings.md', import.meta.url);
+const MAX = { steps: 15, seconds: 20 };
+/** The entries that a class sees, which must keep to the limits. */
+const TAUGHT = menuGroups[0]!.algorithms.map(({ id }) => id);
+const OTHER_SEEDS = ['1', '2', '3', '4', '5'];
 
-const formatElection = ({ rows, seconds }: Election): string =>
-  seconds === null ? 'no leader' : `${rows.length} steps, ${seconds.toFixed(0)} s`;
+function formatRange(values: readonly number[]): string {
+  const [low, high] = [Math.min(...values), Math.max(...values)].map(Math.round);
+  return low === high ? `${low}` : `${low}–${high}`;
+}
+
+function formatElections(elections: readonly Election[]): string {
+  if (elections.some(({ seconds }) => seconds === null)) return 'no leader';
+  const steps = formatRange(elections.map(({ rows }) => rows.length));
+  return `${steps} ${steps === '1' ? 'step' : 'steps'}, ${formatRange(elections.map(({ seconds }) => seconds!))} s`;
+}
+
+function expectDocumented(name: string, openings: readonly Opening[]): void {
+  const cells = [
+    name,
+    formatElections(openings.map(({ first }) => first)),
+    formatElections(openings.map(({ failover }) => failover)),
+    formatRange(openings.map(({ leftovers }) => leftovers.length)),
+  ];
+  const row = `| ${cells.join(' | ')} |`;
+  const documented = new RegExp(`^\\| ${name} \\|.*$`, 'm');
+  if (isUpdating()) writeFileSync(PAGE, readFileSync(PAGE, 'utf8').replace(documented, row));
+  expect(documented.exec(readFileSync(PAGE, 'utf8'))?.[0]).toBe(row);
+}
 
 it.for(menuEntries)('opens $id', async (entry) => {
   const opening = await measureOpening(entry);
-  const { first, failover, leftovers } = opening;
   if (process.env['SHOW_STEPS']) process.stdout.write(`${JSON.stringify(opening, null, 2)}\n`);
-  const cells = [entry.name, formatElection(first), formatElection(failover), leftovers.length];
-  const row = `| ${cells.join(' | ')} |`;
-  const documented = new RegExp(`^\\| ${entry.name} \\|.*$`, 'm');
-  if (isUpdating()) writeFileSync(PAGE, readFileSync(PAGE, 'utf8').replace(documented, row));
-  expect(documented.exec(readFileSync(PAGE, 'utf8'))?.[0]).toBe(row);
+  expectDocumented(entry.name, [opening]);
+  if (!TAUGHT.includes(entry.id)) return;
+  expect(opening.leftovers).toEqual([]);
+  for (const { rows, seconds } of [opening.first, opening.failover]) {
+    expect(rows.length, rows.join('\n')).toBeLessThanOrEqual(MAX.steps);
+    expect(seconds ?? Infinity).toBeLessThanOrEqual(MAX.seconds);
+  }
 });
+
+it.for(TAUGHT.map(getMenuEntry))(
+  'reports other seeds of $id',
+  { timeout: 120_000 },
+  async (entry) => {
+    const openings = await Promise.all(OTHER_SEEDS.map((seed) => measureOpening(entry, { seed })));
+    expectDocumented(`${entry.name}, seeds 1–5`, openings);
+  },
+);

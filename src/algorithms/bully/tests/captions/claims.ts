@@ -32,7 +32,8 @@ const textbookChecks = createStepPhraseChecks<State>({
     doesCaptionListMatchNodes(String(higher), at.getRecipients('ELECTION')),
   'ST2.* SU1.suspects.asks SU1.leaderless.asks': ({ getTimerUs }, { okMs }) =>
     getTimerUs('okWait') === toUs(okMs),
-  'ST2.*': ({ now }) => now.leader === null,
+  'ST2.* ST4': ({ now }) => now.leader === null,
+  ST4: ({ countRecipients }) => countRecipients('ELECTION') === 0,
   'ST1.* ST3.true SU1.*wins* SU2.* ER1.wins ER2 ER3.true OK2.late* WN1.* CO2.wins': ({
     isLeader,
   }) => isLeader,

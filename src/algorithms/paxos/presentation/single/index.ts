@@ -69,7 +69,7 @@ function explainMissingLeader({ candidates, node }: WorldView): LeaderlessExplan
   if (value !== null && newest.length >= needed) {
     return node(value).up
       ? { key: 'awaits.news', values: { node: value } }
-      : { key: 'awaits.down', values: { node: value } };
+      : { key: 'awaits.down', values: { node: value }, betterVariant: 'multi' };
   }
   const up = candidates.filter((id) => node(id).up).length;
   if (up < needed) return { key: 'awaits.few', values: { up, total: candidates.length, needed } };
@@ -114,6 +114,11 @@ export const presentation: PresentationOptions = {
   periods: ({ retryUs: [, maxUs] }: SingleParams) => ({ routineUs: maxUs, detectionUs: maxUs }),
   electedBy: ({ began }) => (began ? null : 'why.chosen'),
   explainNoLeader: explainMissingLeader,
+  mainSteps: ['PP1', 'PM2', 'PM3', 'AC1', 'AD2'],
+  stops: {
+    first: [],
+    each: ['BB1', 'PP1', 'PP2', 'PM2', 'PM3', 'AC1', 'AC2', 'NK2', 'AD2', 'CH2'],
+  },
   stranded: describePartitionedNodes,
   badge: getBallotBadge,
   variables: getVariables,

@@ -13,7 +13,7 @@ export const texts: Texts = {
   'awaits.few':
     'There is no leader. A quorum requires {{needed}} nodes, but the cluster has only {{up}} of {{total}} running.',
   'awaits.down':
-    'There is no leader because the chosen node, {{node, node}}, is down. Unlike Multi-Paxos, single-decree Paxos chooses only once.',
+    '{{node, Node}} is down, but the choice is final: single-decree Paxos decides only once. Multi-Paxos can replace a leader.',
   'awaits.news':
     'There is no leader yet. A majority has accepted {{node, node}}, but {{node, node}} has not learned that it was chosen.',
   'awaits.accepted_one':

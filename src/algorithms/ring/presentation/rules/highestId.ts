@@ -63,8 +63,7 @@ export const highestIdRules: Rules = {
     else: { of: 'HI2', if: withBothIds('id does not outrank x') },
     lines: ['else: forward ELECTION(x)'],
     row: 'forward[s|] <ID {{id}}|IDs>',
-    caption:
-      '{{node, Node}} passes ID {{id}} on unchanged. A node replaces the ID only if its own is {{better}}.',
+    caption: '{{node, Node}} passes ID {{id}} on unchanged, because its own is not {{better}}.',
   },
   HI6: {
     ...ON_WINNER,

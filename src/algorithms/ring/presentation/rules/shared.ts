@@ -125,7 +125,7 @@ export function createStartRules(action: string): Rules {
       row: 'start[s|] <an election|elections>',
       caption: {
         by: 'cause',
-        silent: `{{node, Node}} gets no PONG from {{leader, node}} in time and initiates an election. It ${action}`,
+        silent: `{{node, Node}} gets no PONG in time and initiates an election. It ${action}`,
         suspects: `{{node, Node}} suspects that {{leader, node}} has crashed and initiates an election. It ${action}`,
         forced: `{{node, Node}} initiates an election. It ${action}`,
       },

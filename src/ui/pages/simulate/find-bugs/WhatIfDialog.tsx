@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { BugDescription } from '../../../../engine/protocol';
+import { getOpeningSetup } from '../../../../scenario/library/algorithmCatalog';
 import { algorithmEntries } from '../../../../scenario/library/algorithmEntries';
 import { whatIfTexts } from '../../../../i18n/en/simulate/whatIf';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
@@ -63,7 +64,7 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
             key={other.id}
             variant="outlined"
             label={t('whatIf.open', { name: other.name })}
-            onPress={() => app.controls.edit({ algorithm: other.algorithm, params: other.params })}
+            onPress={() => app.controls.edit(getOpeningSetup(other))}
           >
             {other.name}
           </Button>
