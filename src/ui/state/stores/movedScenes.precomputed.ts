@@ -1,4 +1,5 @@
 /** Says where the scenes of earlier releases are today, because stored progress refers to scenes by index. */
+import formerLectureScenes from '../../../lessons/formerLectureScenes.json';
 import formerSceneTitles from '../../../lessons/formerSceneTitles.json';
 import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
 import type { Lecture } from '../../../lessons/lectures';
@@ -6,6 +7,11 @@ import { getLectureProgressId, LECTURES, loadExcerpt } from '../../../lessons/le
 
 /** The scenes of each lesson in 0.3, under their current titles. */
 const FORMER_TITLES: Readonly<Record<string, readonly string[]>> = formerSceneTitles;
+
+type TitlesByLesson = typeof FORMER_TITLES;
+
+/** The scenes of the lectures that have changed since 0.4, as they were then. */
+const FORMER_LECTURES: Readonly<Record<string, TitlesByLesson>> = formerLectureScenes;
 
 /** The scenes that were added before 0.3, newest first. */
 const ADDED_EARLIER: Readonly<Record<string, readonly string[]>> = {
@@ -17,19 +23,43 @@ const ADDED_EARLIER: Readonly<Record<string, readonly string[]>> = {
 
 const catalog = await loadLessonCatalog();
 
+const nameScenes = (lesson: string, scenes: readonly { readonly title: string }[]): string[] =>
+  scenes.map(({ title }) => `${lesson}: ${title}`);
+
+function locateScenes(former: readonly string[], current: readonly string[]): number[] {
+  const lost = former.find((title) => !current.includes(title));
+  if (lost !== undefined) throw new Error(`Stored progress needs the scene “${lost}”`);
+  return [...former.map((title) => current.indexOf(title)), current.length];
+}
+
 /** `lessons` are played one after another. */
 function findIndexes(lessons: readonly string[], omitted: readonly string[] = []): number[] {
   const current = lessons.flatMap((id) =>
-    catalog.find((one) => one.id === id)!.scenes.map(({ title }) => `${id}: ${title}`),
+    nameScenes(id, catalog.find((one) => one.id === id)!.scenes),
   );
   const former = lessons.flatMap((id) =>
     FORMER_TITLES[id]!.filter((title) => !omitted.includes(title)).map(
       (title) => `${id}: ${title}`,
     ),
   );
-  const lost = former.find((title) => !current.includes(title));
-  if (lost !== undefined) throw new Error(`Stored progress needs the scene “${lost}”`);
-  return [...former.map((title) => current.indexOf(title)), current.length];
+  return locateScenes(former, current);
+}
+
+async function findRecordedIndexes(lecture: Lecture, recorded: TitlesByLesson): Promise<number[]> {
+  const current: string[] = [];
+  for (const id of lecture.lessons) {
+    const { scenes } = await loadExcerpt(lecture, id);
+    current.push(
+      ...nameScenes(
+        id,
+        scenes.map(({ scene }) => scene),
+      ),
+    );
+  }
+  const former = Object.entries(recorded).flatMap(([id, titles]) =>
+    titles.map((title) => `${id}: ${title}`),
+  );
+  return locateScenes(former, current);
 }
 
 /** A scene that the lecture now leaves out moves to the next one that it presents, or to its end. */
@@ -54,6 +84,11 @@ for (const id of Object.keys(FORMER_TITLES)) {
     findIndexes([id], added.slice(0, count)),
   );
 }
-for (const lecture of LECTURES)
-  if (lecture.lessons.every((lesson) => lesson in FORMER_TITLES))
-    movedScenes[getLectureProgressId(lecture.id)] = [await findLectureIndexes(lecture)];
+for (const lecture of LECTURES) {
+  const recorded = FORMER_LECTURES[lecture.id];
+  const wasInThirdRelease = lecture.lessons.every((lesson) => lesson in FORMER_TITLES);
+  movedScenes[getLectureProgressId(lecture.id)] = [
+    ...(recorded ? [await findRecordedIndexes(lecture, recorded)] : []),
+    ...(wasInThirdRelease ? [await findLectureIndexes(lecture)] : []),
+  ];
+}
