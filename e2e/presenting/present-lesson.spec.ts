@@ -315,7 +315,7 @@ test(
 
 test('on a small projector, nodes are large and their buttons work', FULL, async ({ page }) => {
   await page.setViewportSize(TABLET);
-  const conclave = await openRun(page, '#lecture=five-ways&scene=13');
+  const conclave = await openRun(page, '#lecture=five-ways&scene=16');
   const [lesson, presentation] = [new LessonPage(conclave), new PresentationPage(conclave)];
   await expect(lesson.text).toBeVisible();
   await presentation.enter();

@@ -43,6 +43,8 @@ const SCENE_KEYS: Readonly<Record<keyof LessonScene, true>> = {
   scenario: true,
   continues: true,
   textOnly: true,
+  titleSlide: true,
+  table: true,
   vary: true,
   pool: true,
   sameRunAs: true,
@@ -53,6 +55,7 @@ const SCENE_KEYS: Readonly<Record<keyof LessonScene, true>> = {
   shortSay: true,
   givens: true,
   rules: true,
+  keepsPicture: true,
   ask: true,
   task: true,
   notes: true,
@@ -71,7 +74,8 @@ function readTable(heading: string, first: string): string[][] {
 
 const extractNames = (cell = ''): string[] =>
   [...cell.matchAll(/`\{*(\w+)\}*`/g)].map(([, name = '']) => name);
-const parseJsonCell = (cell = ''): unknown => JSON.parse(/^`(.*)`$/.exec(cell)?.[1] ?? '');
+const parseJsonCell = (cell = ''): unknown =>
+  JSON.parse(/^`(.*)`$/.exec(cell)?.[1]?.replaceAll('\\|', '|') ?? '');
 
 async function expectValid(scene: object): Promise<void> {
   const base = { title: 'One', scenario: 'raft/old-leader' };
@@ -114,7 +118,8 @@ describe('the table of keys', () => {
   it.each(rows)('%s: %s is valid', async (key, example) => {
     const name = extractNames(key)[0] ?? '';
     const ask = { text: 'x', options: [true, false].map((right) => ({ text: `${right}`, right })) };
-    await expectValid({ ...(name === 'textOnly' && { ask }), [name]: parseJsonCell(example) });
+    const needed = { textOnly: { ask }, titleSlide: { textOnly: true }, table: { textOnly: true } };
+    await expectValid({ ...needed[name as keyof typeof needed], [name]: parseJsonCell(example) });
   });
 });
 

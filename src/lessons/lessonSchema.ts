@@ -58,6 +58,7 @@ import {
   MAX_GOAL_DEPTH,
   MAX_RULES,
   MAX_SCENES_PER_LESSON,
+  MAX_TABLE_ROWS,
 } from './limits';
 import { createQuestionSchema, pointsSchema } from './questions/questionSchema';
 import { IDLE_SCENARIO } from './questions/textOnlyQuestion';
@@ -173,6 +174,8 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     scenario,
     continues: optionalKey(createFlagSchema('continues')),
     textOnly: optionalKey(createFlagSchema('textOnly')),
+    titleSlide: optionalKey(createFlagSchema('titleSlide')),
+    table: optionalKey(listSchema(prose, 1, MAX_TABLE_ROWS, 'rows')),
     vary: optionalKey(createTemplateSchema(object)),
     pool: optionalKey(title),
     sameRunAs: optionalKey(title),
@@ -190,6 +193,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     shortSay: optionalKey(prose),
     givens: optionalKey(booleanSchema),
     rules: optionalKey(listSchema(prose, 1, MAX_RULES, 'rules')),
+    keepsPicture: optionalKey(createFlagSchema('keepsPicture')),
     ask: optionalKey(createQuestionSchema(object, condition)),
     task: optionalKey(
       object({

@@ -32,6 +32,7 @@ import type { DrawPool } from './templates/drawPool';
 import { findDrawPool } from './templates/drawPool';
 import { hashInstance } from './templates/instanceIdentity';
 import { listScenesSharingRun, validateSceneGroups } from './templates/sceneGroups';
+import { validateTextSlides } from './textSlides';
 import type { Lesson, LessonScene } from './types';
 
 /** One step of a lesson, with its scenario and algorithm loaded. */
@@ -185,6 +186,7 @@ export async function readLesson(
   validateSceneGroups(shape.value, found);
   validateSceneSteps(shape.value, found);
   validateTextOnlyQuestions(shape.value, found);
+  validateTextSlides(shape.value, found);
   validateLessonClosingText(shape.value, found);
   problems.push(...found.problems);
   if (problems.length > 0) return failWithProblems(problems);

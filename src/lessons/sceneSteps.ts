@@ -3,17 +3,16 @@ import { msToUs } from '../scenario/parsing/timeUnits';
 import type { ValidationProblemCollector } from '../scenario/validation/semanticValidation';
 import type { Playhead } from '../session/types';
 import { listScenesSharingRun } from './templates/sceneGroups';
+import { isTextSlide } from './textSlides';
 import type { Lesson, LessonScene } from './types';
 
 const KEYS_OF_OWN_RUN = ['from', 'beside', 'vary', 'pool', 'sameRunAs', 'textOnly'] as const;
 
 /** True if a scene that starts at `from` ends there too, before any other event of that instant. */
-export function isStillScene(
-  { until, rules, ask, task }: LessonScene,
-  from: Pick<Playhead, 'us'>,
-): boolean {
+export function isStillScene(scene: LessonScene, from: Pick<Playhead, 'us'>): boolean {
+  const { until, rules, ask, task } = scene;
   if (ask !== undefined || task !== undefined) return false;
-  if (until === undefined) return rules !== undefined;
+  if (until === undefined) return rules !== undefined || isTextSlide(scene);
   return 'atMs' in until && msToUs(until.atMs) === from.us;
 }
 
@@ -46,7 +45,8 @@ export function findEarlierRules(
   }[],
   at: number,
 ): number {
-  if (scenes[at]?.scene.rules) return -1;
+  const own = scenes[at]?.scene;
+  if (own && (own.rules || isTextSlide(own))) return -1;
   const current = scenes.slice(0, at + 1).findLast(({ scene }) => !scene.textOnly);
   // No single card applies to a comparison of algorithms.
   if (current?.beside?.some(({ algorithm }) => algorithm.id !== current.algorithm.id)) return -1;
@@ -73,7 +73,8 @@ export function omitsGivens(scenes: readonly LessonScene[], at: number): boolean
 /** Only a scene that ends in the same place for every student can be continued. */
 function findObstacle(lesson: Lesson, previous: LessonScene | undefined): string | null {
   if (previous === undefined) return 'The first scene has no run to continue.';
-  if (previous.textOnly) return 'A text-only question has no run to continue.';
+  if (previous.textOnly)
+    return `A text-only ${previous.ask ? 'question' : 'scene'} has no run to continue.`;
   if (previous.task) return 'A task cannot be continued, because each student ends it differently.';
   if (previous.ask && lesson.mode === 'homework')
     return 'In homework, continuing a question would show its answer.';

@@ -99,6 +99,17 @@ it('keeps the pages of rules short beside a run that plays', async () => {
   expect(splitRules({ ...scene, rules: [LONG, LONG] })).toEqual([[], [LONG], [LONG]]);
 });
 
+it.each([
+  [{ titleSlide: true }, 'A title slide has no run. Add "textOnly": true.'],
+  [{ textOnly: true, titleSlide: true, table: ['a'] }, 'A title slide cannot have "table".'],
+  [{ textOnly: true, table: ['a'], ask: createQuestion() }, 'A table cannot have "ask".'],
+  [{ textOnly: true, table: ['a'], until: { atMs: 1 } }, 'A text-only scene cannot have "until".'],
+  [{ textOnly: true, table: ['|'.repeat(8)] }, 'A table can have at most 8 columns.'],
+  [{ textOnly: true, table: ['{{leader}}'] }, 'A table has no run to fill its placeholders.'],
+])('refuses the slide %j', async (scene, problem) => {
+  expect(await listProblems(scene)).toContain(problem);
+});
+
 it('splits a summary into pages without losing a word, and keeps short paragraphs whole', () => {
   const end = `First point.\n\nSecond point.\n${LONG}\nLast point.`;
   const pages = splitSummary(end);

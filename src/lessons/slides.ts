@@ -3,6 +3,7 @@ import { countWords, MAX_PRESENTED_WORDS, takeSentences } from '../lib/wordLimit
 import { computeCorrectResponse } from './questions/computeCorrectResponse';
 import { describeAnswer } from './questions/describeAnswer';
 import type { SceneDryRun } from './sceneDryRun';
+import { isTextSlide } from './textSlides';
 import type { Lesson, LessonScene } from './types';
 
 /** The texts below a presented scene's title, in order. An empty text is not shown. */
@@ -90,17 +91,20 @@ export function splitSummary(end = ''): readonly (readonly string[])[] {
   return pages;
 }
 
-/** Rules replace the picture, unless their scene has a run to play. */
-export const hasFullScreenRules = ({ rules, until }: LessonScene): boolean =>
+/** Rules get most of the screen, unless their scene has a run to play. */
+export const isRulesSlide = ({ rules, until }: LessonScene): boolean =>
   rules !== undefined && until === undefined;
 
-/** This many words are still readable on a whole screen of 1024 × 768. */
+export const hidesPicture = (scene: LessonScene): boolean =>
+  isTextSlide(scene) || (isRulesSlide(scene) && !scene.keepsPicture);
+
+/** This many words are still readable on a screen of 1024 × 768. */
 const MAX_RULE_PAGE_WORDS = 130;
 
 /** Splits a scene's rules into pages. The first page also has the scene's text, and may have no room for a rule. */
 export function splitRules(scene: LessonScene): readonly (readonly string[])[] {
   const pages: string[][] = [[]];
-  const limit = hasFullScreenRules(scene) ? MAX_RULE_PAGE_WORDS : MAX_PRESENTED_WORDS;
+  const limit = isRulesSlide(scene) ? MAX_RULE_PAGE_WORDS : MAX_PRESENTED_WORDS;
   let words = countSlideWords(buildOpeningSlide(scene, String));
   for (const rule of scene.rules ?? []) {
     if (words > 0 && words + countWords(rule) > limit) {

@@ -45,8 +45,12 @@ export interface LessonScene {
   readonly scenario: string | Scenario;
   /** Goes on in the previous scene's run, from where that stopped. `scenario` can be omitted. */
   readonly continues?: true;
-  /** A multiple-choice question without a run. Its `scenario` is never shown, and can be omitted. */
+  /** A multiple-choice question, a title slide or a table, without a run. Its `scenario` is never shown, and can be omitted. */
   readonly textOnly?: true;
+  /** Presents the title and `say` of a text-only scene in large type. */
+  readonly titleSlide?: true;
+  /** The rows of a text-only scene's table, with `|` between the cells. The first row has the headings. */
+  readonly table?: readonly string[];
   /** Makes the scene a template: says which parts of `scenario` are drawn for each student. */
   readonly vary?: SceneTemplate;
   /** Each student gets one of the scenes that have this pool name. */
@@ -71,6 +75,8 @@ export interface LessonScene {
   readonly givens?: boolean;
   /** A card of rules, which later scenes can reopen. The scene is a still picture. */
   readonly rules?: readonly string[];
+  /** Presents the rules beside the picture, instead of in its place. */
+  readonly keepsPicture?: true;
   readonly ask?: LessonQuestion;
   readonly task?: LessonTask;
   /** Instructor notes, never shown to the class. */

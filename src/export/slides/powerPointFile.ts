@@ -5,14 +5,16 @@ import PptxGenJS from 'pptxgenjs';
 import { sanitizeXmlText } from '../svgTree';
 import type { PlacedText, TextBox } from './slideLayouts';
 import {
+  CELL_PADDING,
   LAYOUTS,
   LIST_INDENT,
   PARAGRAPH_GAP,
   POINTS_PER_UNIT,
   getSlideColor,
+  placeTable,
   placeTexts,
 } from './slideLayouts';
-import type { Deck, Frame } from './slideTypes';
+import type { Deck, DeckSlide, Frame, Paragraph } from './slideTypes';
 
 const FONT = 'Arial';
 
@@ -62,6 +64,30 @@ function toRuns({ paragraphs, points, role }: PlacedText, url: string): PptxGenJ
   );
 }
 
+function addTable(page: PptxGenJS.Slide, rows: NonNullable<DeckSlide['table']>): void {
+  const box = placeTable(rows);
+  const none = { type: 'none' } as const;
+  const line = { type: 'solid', pt: 1, color: toHex('line') } as const;
+  const padding = toInches(CELL_PADDING);
+  const toCell = ({ segments }: Paragraph): PptxGenJS.TableCell => ({
+    text: segments.map(({ text, strong }) => ({
+      text: sanitizeXmlText(text),
+      options: { bold: strong },
+    })),
+    options: { border: [none, none, line, none], margin: [0, padding, 0, padding] },
+  });
+  page.addTable(
+    rows.map((cells) => cells.map(toCell)),
+    {
+      ...toPosition(box),
+      rowH: toInches(box.height / rows.length),
+      fontSize: box.points,
+      color: toHex(box.color),
+      valign: box.anchor,
+    },
+  );
+}
+
 function createPresentation(title: string): PptxGenJS {
   const file = new PptxGenJS();
   Object.assign(file, { title: sanitizeXmlText(title), subject: '', author: '', company: '' });
@@ -108,6 +134,7 @@ export async function writePowerPointFile(
         role === 'title' || role === 'body' ? { placeholder: role } : toBoxOptions(text);
       page.addText(toRuns(text, slide.link), { ...place, objectName: role });
     }
+    if (slide.table) addTable(page, slide.table);
     for (const picture of slide.pictures) {
       const data = await toPngUrl(picture.svg);
       page.addImage({ ...toPosition(picture), data, altText: sanitizeXmlText(picture.alt) });

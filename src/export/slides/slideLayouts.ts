@@ -12,7 +12,7 @@ export const LINE_HEIGHT = 1.2;
 export const PARAGRAPH_GAP = 0.5;
 export const LIST_INDENT = 1.6;
 
-export const getSlideColor = (name: 'ground' | 'ink' | 'muted'): string =>
+export const getSlideColor = (name: 'ground' | 'ink' | 'muted' | 'line'): string =>
   getThemeCssVariables('paper')[`--${name}`]!;
 
 export interface TextBox extends Frame {
@@ -39,12 +39,17 @@ export const LAYOUTS: Record<LayoutName, { readonly title: TextBox; readonly bod
     title: TITLE,
     body: { ...BODY, x: 600, y: 80, width: 384, height: 452 },
   },
+  'Picture beside rules': {
+    title: TITLE,
+    body: { ...BODY, x: 420, y: 80, width: 564, height: 452 },
+  },
   Text: { title: TITLE, body: { ...BODY, ...ACROSS, y: 92, height: 440, anchor: 'top' } },
 };
 
 export const PICTURE_FRAMES = {
   above: { x: 24, y: 78, width: 976, height: 380 },
   beside: { x: 16, y: 78, width: 572, height: 456 },
+  besideRules: { x: 16, y: 78, width: 392, height: 456 },
   besideDiagram: { x: 16, y: 78, width: 548, height: 380 },
   diagram: { x: 568, y: 78, width: 416, height: 380 },
 } as const satisfies Record<string, Frame>;
@@ -98,4 +103,21 @@ export function placeTexts(slide: DeckSlide, linkLabel: string): readonly Placed
   return texts
     .filter(({ paragraphs }) => paragraphs.length > 0)
     .map((text) => ({ ...text, points: fitPoints(text.paragraphs, text) }));
+}
+
+const TABLE: Frame = { ...ACROSS, y: 84, height: 368 };
+/** The space to the left and right of a cell's text. */
+export const CELL_PADDING = 6;
+
+/** All cells have the same size, and the font at which the fullest one fits. */
+export function placeTable(rows: NonNullable<DeckSlide['table']>): TextBox {
+  const cell: TextBox = {
+    ...TABLE,
+    ...BODY,
+    width: TABLE.width / rows[0]!.length - 2 * CELL_PADDING,
+    height: TABLE.height / rows.length - CELL_PADDING,
+    points: 20,
+  };
+  const points = Math.min(...rows.flat().map((one) => fitPoints([one], cell)));
+  return { ...cell, ...TABLE, points };
 }

@@ -21,13 +21,20 @@ export interface Paragraph {
   readonly item?: { readonly style: 'letters' | 'numbers'; readonly index: number };
 }
 
-export type LayoutName = 'Title' | 'Picture above text' | 'Picture beside text' | 'Text';
+export type LayoutName =
+  | 'Title'
+  | 'Picture above text'
+  | 'Picture beside text'
+  | 'Picture beside rules'
+  | 'Text';
 
 export interface DeckSlide {
   readonly layout: LayoutName;
   readonly title: string;
   readonly body: readonly Paragraph[];
   readonly pictures: readonly SlidePicture[];
+  /** The cells of each row. A table takes the place of a picture above the text. */
+  readonly table?: readonly (readonly Paragraph[])[];
   /** The following texts are left out if they are empty. */
   readonly footer: string;
   /** A URL's fragment while the deck is built, and then the whole URL. */

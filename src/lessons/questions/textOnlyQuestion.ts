@@ -2,6 +2,7 @@
 import type { ValidationProblemCollector } from '../../scenario/validation/semanticValidation';
 import type { Scenario } from '../../scenario/types';
 import { findPlaceholderNames } from '../fillMetricPlaceholders';
+import { isTextSlide } from '../textSlides';
 import type { Lesson } from '../types';
 
 /** Every loaded scene has a run. Nothing happens in this one, and it is never shown. */
@@ -20,10 +21,12 @@ export function validateTextOnlyQuestions(
 ): void {
   for (const [at, scene] of scenes.entries()) {
     if (!scene.textOnly) continue;
+    const kind = isTextSlide(scene) ? 'scene' : 'question';
     const report = (key: string, problem: string, hint: string): void =>
-      found.add(['scenes', at, key], `A text-only question ${problem}.`, hint);
+      found.add(['scenes', at, key], `A text-only ${kind} ${problem}.`, hint);
     for (const key of RUN_KEYS.filter((one) => scene[one] !== undefined))
       report(key, `cannot have "${key}"`, `Remove "${key}" or "textOnly".`);
+    if (kind === 'scene') continue;
     const { say, ask } = scene;
     if (!ask?.options?.every(({ right }) => typeof right === 'boolean'))
       report(

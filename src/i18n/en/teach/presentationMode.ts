@@ -25,6 +25,7 @@ export const presentationModeTexts = {
   'present.again': 'Again at {{time}}: ',
   'present.predict': 'What happens next?',
   'present.noLeader': 'There is no leader right now.',
+  'present.noRun': 'This scene has no run.',
   'present.oneNode': 'There is only one node.',
   'present.messagesSoFar_one': '{{count}} message counted so far',
   'present.messagesSoFar_other': '{{count}} messages counted so far',

@@ -1,9 +1,11 @@
 /** English texts for the Teach page. */
 export const teachTexts = {
   'teach.title': 'Ready to teach',
-  'teach.intro': 'One lecture on the five main algorithms, or two weeks with homework and a lab.',
+  'teach.intro':
+    'One class on the five main algorithms, or two weeks with a lab. Both have homework.',
   'teach.oneClass': 'One class',
   'teach.overview': 'Lecture, about {{minutes}} min in class',
+  'teach.plan': 'Two-week plan',
   'teach.week': 'Week',
   'teach.lecture': 'Lecture {{id}}, about {{minutes}} min in class',
   'teach.of': '{{action}}: {{title}}',
@@ -14,8 +16,11 @@ export const teachTexts = {
   'teach.copy': 'Edit a copy',
   'teach.preview': 'Read through this lecture, with its questions',
   'teach.homework': 'Homework',
-  'teach.homeworkTitle': 'Counting messages',
-  'teach.homeworkAbout': 'Rings and Bully, with a different variant for each student',
+  'teach.homework.counting.title': 'Counting messages',
+  'teach.homework.counting.about': 'Rings and Bully, with a different variant for each student',
+  'teach.homework.fiveWays.title': 'Five elections',
+  'teach.homework.fiveWays.about':
+    'Two questions on each algorithm, with a variant for each student',
   'teach.setUp': 'Set up',
   'teach.lab': 'Lab, about {{minutes}} min',
   'teach.labAbout': 'Starter code and {{count}} tests, with crashes and restarts',

@@ -53,10 +53,14 @@ it.each<[Given, string]>([
   ],
   [
     { ...SLIDE, scene: { kind: 'rules-slide' } },
-    'present-rules present-rules present-rules present-rules present-rules',
+    'present-text present-text present-text present-rules present-rules',
   ],
   [
-    { ...SLIDE, panel: 'steps', scene: { kind: 'rules-slide' } },
+    { ...SLIDE, scene: { kind: 'text-slide' } },
+    'present-text present-text present-text present-text present-text',
+  ],
+  [
+    { ...SLIDE, panel: 'steps', scene: { kind: 'text-slide' } },
     'present-phone present-phone present-steps present-steps present-steps',
   ],
 ])('chooses the grids of %j', (given, grids) => expect(list('grid', given)).toBe(grids));

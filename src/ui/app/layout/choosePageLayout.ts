@@ -28,6 +28,7 @@ export type Grid =
   | 'present-panel'
   | 'present-brief'
   | 'present-rules'
+  | 'present-text'
   | 'present-steps'
   | 'present-phone';
 
@@ -70,7 +71,8 @@ const isSmall = ({ width, height }: PageSize): boolean => width === 'phone' || h
 function choosePresentationGrid({ panel, scene, size }: PageState): Grid {
   if (panel === null) return 'present';
   const slide = panel === 'lesson' ? scene?.kind : undefined;
-  if (slide === 'rules-slide') return 'present-rules';
+  if (slide === 'rules-slide') return isSmall(size) ? 'present-text' : 'present-rules';
+  if (slide === 'text-slide') return 'present-text';
   if (size.width === 'phone') return 'present-phone';
   if (panel === 'steps') return 'present-steps';
   return slide === 'brief-slide' && !isSmall(size) ? 'present-brief' : 'present-panel';

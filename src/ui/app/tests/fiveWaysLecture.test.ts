@@ -6,6 +6,7 @@
 import { expect, it } from 'vitest';
 import { getStatusAfter } from '../../../measure/statusHistory';
 import { findRulesScene } from '../../features/lesson/control/sceneDisplayRules';
+import { chooseSlideKind } from '../../features/lesson/control/sceneLayout';
 import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
 import { runClickerAction } from '../../features/present/runClickerAction';
 import { getActiveApp } from '../../state/context/currentMode';
@@ -27,6 +28,26 @@ async function presentScene(title: string): Promise<Tab> {
 it('offers no single algorithm’s rules in a comparison', async () => {
   const { app } = await presentScene('The partition heals');
   expect(findRulesScene(getLessonStore(app).getState().active!)).toBe(-1);
+});
+
+it('gives each algorithm a title slide, its rules beside its picture, and one prediction', async () => {
+  const { app } = await presentScene('Ring');
+  const active = getLessonStore(app).getState().active!;
+  expect(findRulesScene(active)).toBe(-1);
+  const { scenes } = active.loaded.lesson;
+  const { sections, blocked } = buildPresenterNotes(app, null);
+  expect(blocked.cut).toBe('present.noRun');
+  for (const { indexes } of sections.slice(0, 5)) {
+    expect(scenes[indexes[0]!]!.titleSlide).toBe(true);
+    expect(chooseSlideKind({ ...active, at: indexes.at(-2)! })).toBe('rules-slide');
+    expect(indexes.filter((at) => scenes[at]!.ask)).toEqual([indexes.at(-1)]);
+  }
+});
+
+it('ends with the table, which the speaker notes repeat', async () => {
+  const { app } = await presentScene('The five at a glance');
+  const { fullText, next } = buildPresenterNotes(app, null);
+  expect([next, fullText[5]]).toEqual(['end', expect.stringMatching(/^Raft \| /)]);
 });
 
 it('groups the scenes by lesson in the speaker notes', async () => {

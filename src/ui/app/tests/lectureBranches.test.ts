@@ -21,11 +21,12 @@ it.each(LECTURES)('a partition leaves every scene of "$title" unchanged', async 
   const tab = await openTab(`#lecture=${id}`);
   setPresenting(true);
   const lesson = getLessonStore(tab.app);
-  for (const [at, { title, task }] of lesson.getState().active!.loaded.lesson.scenes.entries()) {
+  const { scenes } = lesson.getState().active!.loaded.lesson;
+  for (const [at, { title, task, textOnly }] of scenes.entries()) {
     goToLessonScene(tab.app, at);
     await settle();
     const fromUs = tab.app.session.playhead.us;
-    for (const share of [0, 0.5, 1]) {
+    for (const share of textOnly ? [0] : [0, 0.5, 1]) {
       if (share > 0) {
         await Promise.all([playSceneWithoutAnswering(tab.app), settle()]);
         const { session } = getActiveApp(tab.app);
@@ -33,8 +34,8 @@ it.each(LECTURES)('a partition leaves every scene of "$title" unchanged', async 
         updateLessonProgress(getActiveApp(tab.app));
       }
       const before = describeShown(tab);
-      if (tab.app.session.world.candidates.length === 1) {
-        // A single server cannot be partitioned, so nothing may change.
+      if (textOnly || tab.app.session.world.candidates.length === 1) {
+        // A title slide or a single server cannot be partitioned, so nothing may change.
         partition(tab);
       } else if (task !== undefined && share < 1) {
         // A task asks for faults, so they stay in its own run.

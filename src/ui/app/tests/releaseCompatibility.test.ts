@@ -11,6 +11,8 @@ import { findLessonByTitle, findTaskByTitle } from '../../../lessons/findByCurre
 import { startGradingAnswers, findLessonTitleInAnswers } from '../../../grading/tasks/grading';
 import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
 import { readTaskSolutions } from '../../../lessons/readTaskSolutions';
+import { FIVE_WAYS_LECTURE } from '../../../lessons/fiveWaysLecture';
+import formerLectureScenes from '../../../lessons/formerLectureScenes.json';
 import { LECTURES, loadLectureScenes } from '../../../lessons/lectures';
 import formerSceneTitles from '../../../lessons/formerSceneTitles.json';
 import { parseLessonProgress } from '../../state/stores/lessonProgress';
@@ -121,6 +123,16 @@ it('keeps the position in the Raft lecture, which no longer has its last two sce
   const moved = former.map((_, at) => places[migrate('file #lecture=3', at, former.length).at]);
   expect(moved).toEqual([...former.slice(0, -2), 'end', 'end']);
   expect(places).not.toContain('Rules that seem unnecessary');
+});
+
+it('keeps a position of 0.4 in the lecture on the five main algorithms', async () => {
+  const { scenes } = (await loadLectureScenes(FIVE_WAYS_LECTURE)).lesson;
+  const former = Object.values(formerLectureScenes['five-ways']).flat();
+  const moved = [...former.keys(), 52].map((at) => migrate('file #lecture=five-ways', at, 52).at);
+  expect(moved.map((at) => scenes[at]?.title)).toEqual([...former, undefined]);
+  // Three sections have a scene titled "The problem".
+  expect([moved[0], moved[8], moved[16], moved[52]]).toEqual([1, 11, 21, scenes.length]);
+  expect(migrate('file #lecture=five-ways', 8, scenes.length).at, 'current progress').toBe(8);
 });
 
 it.each([

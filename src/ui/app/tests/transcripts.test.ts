@@ -9,7 +9,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { presentationModeTexts } from '../../../i18n/en/teach/presentationMode';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { getTimeFormatter } from '../../../i18n/timeFormatter';
-import { LECTURES } from '../../../lessons/lectures';
+import { FIVE_WAYS_LECTURE } from '../../../lessons/fiveWaysLecture';
 import { groupBy } from '../../../lib/collections/groupBy';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { menuGroups } from '../../../scenario/library/algorithmCatalog';
@@ -107,7 +107,7 @@ describe.each(menuGroups[0]!.algorithms)('$name', ({ id, algorithm, params, mixe
   });
 });
 
-const MAIN_LESSONS = LECTURES.find(({ isOverview }) => isOverview)!.lessons.slice(0, 5);
+const MAIN_LESSONS = FIVE_WAYS_LECTURE.lessons.slice(0, 5);
 
 it.each(MAIN_LESSONS)('presents the lesson %s', async (id) => {
   const tab = await openTab(`#learn=${id}`);

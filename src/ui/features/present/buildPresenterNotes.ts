@@ -84,6 +84,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
     notes = '',
     say = '',
     rules = [],
+    table = [],
     ask,
     task,
   } = (isStudentHomework(active) ? undefined : scenes[at]) ?? {};
@@ -95,9 +96,12 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
     scenes: scenes.map((scene) => scene.title),
     sections: listSections(scenes),
     notes: fill(notes),
-    fullText: [fill(say), ...rules, ...(run && needsGivens(active) ? getGivens(run) : [])].filter(
-      Boolean,
-    ),
+    fullText: [
+      ...table,
+      fill(say),
+      ...rules,
+      ...(run && needsGivens(active) ? getGivens(run) : []),
+    ].filter(Boolean),
     ask:
       ask === undefined
         ? null

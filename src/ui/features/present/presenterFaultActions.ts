@@ -10,6 +10,7 @@ import type { App } from '../../state/context/appContext';
 import { chooseNodesToPartitionOff } from '../../state/player/chooseNodesToPartitionOff';
 import { hasCutLinksOrBlockedMessages, getQuickAction } from '../../state/player/quickNodeActions';
 import { canBranch } from '../../state/actions/branchActions';
+import { getLessonStore } from '../../state/stores/lessonStore';
 
 export type PresenterFaultActionId = 'crash' | 'cut' | 'heal';
 
@@ -61,6 +62,8 @@ export function getPresenterActionBlockReason(
   app: App,
   { getCommand, unavailableKey }: PresenterFaultAction,
 ): string | null {
+  const { active } = getLessonStore(app).getState();
+  if (active?.loaded.lesson.scenes[active.at]?.textOnly) return 'present.noRun';
   // Without a branch, the effects of a fault at the end of a scene could not be shown.
   const atEnd = canBranch(app) ? null : getPageAction('toggle').blocked?.(app);
   return atEnd ?? (getCommand(app.session) === null ? unavailableKey : null);

@@ -3,13 +3,15 @@ import type { CSSProperties, ReactNode } from 'react';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SLIDE_VIEWBOX_SIZE } from '../../../export/renderRunSvg';
-import type { PlacedText } from '../../../export/slides/slideLayouts';
+import type { TextBox } from '../../../export/slides/slideLayouts';
 import {
+  CELL_PADDING,
   LINE_HEIGHT,
   LIST_INDENT,
   PARAGRAPH_GAP,
   POINTS_PER_UNIT,
   getSlideColor,
+  placeTable,
   placeTexts,
 } from '../../../export/slides/slideLayouts';
 import type { DeckSlide, Frame, Paragraph } from '../../../export/slides/slideTypes';
@@ -26,7 +28,7 @@ const toPosition = ({ x, y, width, height }: Frame): CSSProperties => ({
 
 const JUSTIFICATIONS = { top: 'flex-start', middle: 'center', bottom: 'flex-end' } as const;
 
-const toTextStyle = (text: PlacedText): CSSProperties => ({
+const toTextStyle = (text: TextBox): CSSProperties => ({
   ...toPosition(text),
   justifyContent: JUSTIFICATIONS[text.anchor],
   gap: `${PARAGRAPH_GAP}em`,
@@ -49,6 +51,28 @@ function renderParagraph({ segments, item }: Paragraph, key: number): ReactNode 
         {segments.map(({ text, strong }, at) => (strong ? <b key={at}>{text}</b> : text))}
       </span>
     </div>
+  );
+}
+
+function renderTable(rows: NonNullable<DeckSlide['table']>): ReactNode {
+  const cellStyle = {
+    padding: `0 ${toLength(CELL_PADDING)}`,
+    borderBottom: `1px solid ${getSlideColor('line')}`,
+  };
+  return (
+    <table style={toTextStyle(placeTable(rows))}>
+      <tbody>
+        {rows.map((cells, row) => (
+          <tr key={row} style={{ height: `${100 / rows.length}%` }}>
+            {cells.map((cell, column) => (
+              <td key={column} style={cellStyle}>
+                {renderParagraph(cell, 0)}
+              </td>
+            ))}
+          </tr>
+        ))}
+      </tbody>
+    </table>
   );
 }
 
@@ -79,6 +103,7 @@ export const SlideView = memo(function SlideView({ slide, urls, isThumbnail }: P
           )}
         </div>
       ))}
+      {slide.table && renderTable(slide.table)}
       {slide.pictures.map((picture, at) => (
         <img
           key={at}

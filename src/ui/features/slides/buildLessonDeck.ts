@@ -20,7 +20,7 @@ import {
   seekSessionToPosition,
 } from '../../../lessons';
 import { getSceneView } from '../../../lessons/sceneSteps';
-import { hasFullScreenRules } from '../../../lessons/slides';
+import { hidesPicture, isRulesSlide } from '../../../lessons/slides';
 import { createSession } from '../../../session/createSession';
 import type { Playhead, Session } from '../../../session/types';
 import { getSceneUrl } from '../../lib/route';
@@ -33,7 +33,7 @@ import { buildLessonSceneScenario } from '../lesson/control/sceneRun';
 import type { DeckOptions } from './deckBuilding';
 import { createTitleSlide, mapInTimeSlices } from './deckBuilding';
 import type { SceneContent } from './sceneContents';
-import { listSceneContents, parseLessonText } from './sceneContents';
+import { listSceneContents, parseLessonText, parseTable } from './sceneContents';
 import type { SlideLink } from './slideLinks';
 import { createSlideLink } from './slideLinks';
 
@@ -64,9 +64,12 @@ function drawScene(
   runs: readonly Session[],
   { kind, body }: SceneContent,
   hasDiagram: boolean,
-): Pick<DeckSlide, 'layout' | 'pictures'> {
+): Pick<DeckSlide, 'layout' | 'pictures' | 'table'> {
   const { scene } = playable;
-  if (scene.textOnly || hasFullScreenRules(scene)) return { layout: 'Text', pictures: [] };
+  if (scene.titleSlide) return { layout: 'Title', pictures: [] };
+  if (scene.table)
+    return { layout: 'Picture above text', pictures: [], table: parseTable(scene.table) };
+  if (scene.textOnly || hidesPicture(scene)) return { layout: 'Text', pictures: [] };
   const stage = {
     messages: getSceneView(playable)?.messages ?? 'focus',
     positions: {},
@@ -87,6 +90,11 @@ function drawScene(
   const caption = kind === 'question' ? '' : buildImageCaption(run, formatter, null).text;
   const alt =
     `${i18next.t('slides.cluster', { nodes: run.world.ids.join(', ') })} ${caption}`.trim();
+  if (isRulesSlide(scene))
+    return {
+      layout: 'Picture beside rules',
+      pictures: [drawClusterPicture(pictured, PICTURE_FRAMES.besideRules, alt)],
+    };
   return kind === 'narration' && body.length <= 2
     ? { layout: 'Picture above text', pictures: drawStepPictures(pictured, alt, hasDiagram) }
     : {
@@ -116,7 +124,8 @@ export async function buildLessonDeck(
     const { scene } = playable;
     const dryRun = finishSceneDryRun(playable);
     const { from, until, missing } = dryRun;
-    const section = scene.part === undefined ? [] : [createTitleSlide(scene.part, [])];
+    const section =
+      scene.part === undefined || scene.titleSlide ? [] : [createTitleSlide(scene.part, [])];
     if (from === null || until === null) {
       warnings.push(t('slides.brokenScene', { title: scene.title, why: missing?.why }));
       return section;
@@ -130,7 +139,7 @@ export async function buildLessonDeck(
       return {
         ...content,
         ...drawScene(playable, runs, content, showsDiagram),
-        footer: getSectionTitleAt(scenes, at) || title,
+        footer: (!scene.titleSlide && getSectionTitleAt(scenes, at)) || title,
         ...createLink(runs, at),
       };
     });

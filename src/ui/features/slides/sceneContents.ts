@@ -9,6 +9,7 @@ import { listTaskHints } from '../../../lessons/listTaskHints';
 import { describeAnswer } from '../../../lessons/questions/describeAnswer';
 import { buildAnswerSlide, buildOpeningSlide, splitRules } from '../../../lessons/slides';
 import { splitBoldText } from '../../../lessons/splitBoldText';
+import { splitTable } from '../../../lessons/textSlides';
 
 export interface SceneContent {
   readonly kind: 'narration' | 'rules' | 'question' | 'answer';
@@ -32,6 +33,17 @@ const toBold = (text: string): readonly Paragraph[] =>
   parseLessonText(text).map(({ segments }) => ({
     segments: segments.map((segment) => ({ ...segment, strong: true })),
   }));
+
+/** The headings are bold. */
+export const parseTable = (table: readonly string[]): readonly (readonly Paragraph[])[] =>
+  splitTable(table).map((cells, row) =>
+    cells.map((cell, column) => ({
+      segments: splitBoldText(cell.replaceAll(/\s+/g, ' ')).map(({ text, strong }) => ({
+        text,
+        strong: strong || row === 0 || column === 0,
+      })),
+    })),
+  );
 
 const joinNotes = (...texts: readonly string[]): string =>
   parseLessonText(...texts)

@@ -207,6 +207,25 @@ describe('the slides of a lesson', () => {
     expect(changed.filter(({ link }) => link !== undefined)).toEqual([]);
   });
 
+  it('has one slide for a title, rules beside their picture, and a table that can be edited', async () => {
+    const lesson = await loadScenes(
+      { part: 'Bully', textOnly: true, titleSlide: true, say: 'The idea' },
+      { rules: ['One'], keepsPicture: true },
+      { textOnly: true, table: ['Name | Cost', '<Bully> | **High**', 'Ring'] },
+    );
+    const deck = await buildLessonDeck({ lesson, fragment: null }, OPTIONS);
+    const [, title, rules, table] = await saveAndRead(deck);
+    expect(title).toMatchObject({ title: '1', body: ['The idea'], alts: [] });
+    expect(rules).toMatchObject({ body: ['One'], alts: [expect.stringContaining('The cluster')] });
+    const cells = DomUtils.getElementsByTagName(
+      'a:tc',
+      parseDocument(table!.xml, { xmlMode: true }),
+    );
+    expect(cells.map((cell) => DomUtils.textContent(cell).trim()).join()).toBe(
+      'Name,Cost,<Bully>,High,Ring,',
+    );
+  });
+
   it('links a drawn question to its run, since the lesson would draw another', async () => {
     const lesson = await loadScenes({ ...ask('node', 'leader'), vary: { ids: true } });
     const { slides, warnings } = await buildLessonDeck({ lesson, fragment: '#learn=x' }, OPTIONS);

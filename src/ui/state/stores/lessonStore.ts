@@ -41,7 +41,8 @@ export interface SceneLayout {
     | 'end'
     | 'slide'
     | 'brief-slide'
-    | 'rules-slide';
+    | 'rules-slide'
+    | 'text-slide';
   /** True if no run is shown, as on an exercise sheet. */
   readonly fillsPage?: boolean;
   readonly hasCaption?: boolean;

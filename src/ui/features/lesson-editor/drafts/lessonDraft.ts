@@ -201,6 +201,7 @@ export function draftToLesson(
         task,
         part,
         rules = [],
+        table,
         until,
         ...scene
       },
@@ -229,6 +230,7 @@ export function draftToLesson(
         ...(sameRunAs !== undefined && { sameRunAs }),
         ...nonEmpty({ part }, sanitizeLabel),
         ...nonEmpty({ say, shortSay }, prose),
+        ...(table && { table: table.map(plain).filter(Boolean) }),
         // A scene with rules does not play. The draft keeps its end, in case they are removed.
         ...(finalRules.length > 0 ? { rules: finalRules } : until && { until }),
         ...(withValidReferences && { ask: withValidReferences }),

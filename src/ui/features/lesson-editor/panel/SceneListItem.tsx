@@ -23,6 +23,8 @@ import { AddAlternativeButton } from './AddAlternativeButton';
 import { TextOnlyQuestionForm } from '../scene-form/TextOnlyQuestionForm';
 import { LessonSceneForm } from '../scene-form/LessonSceneForm';
 import type { SceneReorder } from './useSceneReorder';
+import { isTextSlide } from '../../../../lessons/textSlides';
+import { TextSlideForm } from '../scene-form/TextSlideForm';
 import { useEditorTexts } from '../scene-form/useEditorTexts';
 import { LessonTextField } from '../scene-form/LessonTextField';
 
@@ -94,12 +96,14 @@ export function SceneListItem({ scene, number, isOpen, check, reorder, drop }: P
       <SceneRelations scene={scene} />
       <StopWarning scene={scene} isOpen={isOpen} />
       {/* An open template shows its problems next to what it varies. */}
-      {!(isOpen && (scene.vary ?? scene.textOnly)) && (
+      {!(isOpen && (scene.vary ?? scene.textOnly) && !isTextSlide(scene)) && (
         <ProblemList problems={check?.problems.filter((one) => one.key === key) ?? []} />
       )}
-      {isOpen && <AddAlternativeButton scene={scene} />}
+      {isOpen && !isTextSlide(scene) && <AddAlternativeButton scene={scene} />}
       {isOpen &&
-        (scene.textOnly ? (
+        (isTextSlide(scene) ? (
+          <TextSlideForm scene={scene} />
+        ) : scene.textOnly ? (
           <TextOnlyQuestionForm scene={scene} />
         ) : (
           <LessonSceneForm scene={scene} check={check} />

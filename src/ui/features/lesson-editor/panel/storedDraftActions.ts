@@ -72,11 +72,12 @@ export function createDraft(app: App, kind: 'lesson' | 'homework'): void {
   openLessonEditorPanel(app);
 }
 
-/** Starts a homework with all questions of these practice topics. */
+/** Starts a homework with the first `questionsPerTopic` questions of each of these practice topics. */
 export async function createReadyMadeHomework(
   app: App,
   title: string,
   topicIds: readonly string[],
+  questionsPerTopic: number,
 ): Promise<void> {
   // A second copy would have another seed, and could not grade the submissions of the first.
   const { covers } = listStoredDrafts(browserDraftStorage);
@@ -86,7 +87,7 @@ export async function createReadyMadeHomework(
   for (const id of topicIds) {
     const { lesson, scenes } = await loadPracticeTemplate(id);
     const topic = { id, title: lesson.title };
-    for (const { scene, sharedBy = [scene] } of scenes)
+    for (const { scene, sharedBy = [scene] } of scenes.slice(0, questionsPerTopic))
       draft = addReadyMadeQuestion(generateRandomId(), topic, scene, sharedBy)(draft);
   }
   draftStore.begin(draft);

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useStore } from 'zustand';
 import { listAnswerSpecs } from '../../../../lessons';
-import { MAX_LABEL_CODE_POINTS, MAX_NOTES_CODE_POINTS } from '../../../../scenario/limits';
+import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { Button } from '../../../components/Button';
 import { Checkbox } from '../../../components/forms/Checkbox';
 import { generateRandomId } from '../../../lib/randomId';
@@ -25,7 +25,7 @@ import { updateDraftScene, draftStore, getSceneDisplayTitle } from '../drafts/dr
 import type { DraftScene } from '../drafts/lessonDraft';
 import { sanitizeSingleLineText } from '../drafts/lessonDraft';
 import { GivensPreview } from './GivensPreview';
-import { LessonTextField } from './LessonTextField';
+import { NotesField, SayField, SectionField } from './SceneTextFields';
 import { PlaceholderPreview } from './PlaceholderPreview';
 import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
 import { buildLessonDocument } from '../drafts/buildLesson';
@@ -46,7 +46,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
   const app = useApp();
   const { t } = useEditorTexts();
   const draft = useStore(draftStore.store, (state) => state.draft);
-  const { key, say = '', notes = '', ask, task, scenario, from, until } = scene;
+  const { key, say = '', ask, task, scenario, from, until } = scene;
   const [source = scene] = listRunGroup(draft, scene);
   const at = draft.scenes.indexOf(scene);
   const isHomework = draft.mode === 'homework';
@@ -77,11 +77,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
   const texts = (
     <>
       <ShowSceneButton scene={key} label={t(varies ? 'writing.loadBase' : 'writing.toStage')} />
-      <LessonTextField
-        label={t('writing.say')}
-        value={say}
-        onType={(text) => updateDraftScene(key, { say: text }, 'say')}
-      />
+      <SayField scene={scene} />
       <PlaceholderPreview text={say} preview={preview} instance={played} />
       {isPreviewReady(preview) && preview.scenario.timing === 'textbook' && !varies && (
         <>
@@ -95,12 +91,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
           {!omitsGivens(draft.scenes, at) && <GivensPreview scene={scene} preview={preview} />}
         </>
       )}
-      <LessonTextField
-        label={t('writing.notes')}
-        value={notes}
-        maxLength={MAX_NOTES_CODE_POINTS}
-        onType={(text) => updateDraftScene(key, { notes: text }, 'notes')}
-      />
+      <NotesField scene={scene} />
     </>
   );
   const range = (
@@ -112,21 +103,7 @@ export function LessonSceneForm({ scene, check }: Props): ReactNode {
   );
   return (
     <div className="stack stack--loose scene__form">
-      {scene.part !== undefined && (
-        <LessonTextField
-          singleLine
-          label={t('writing.section')}
-          value={scene.part}
-          maxLength={MAX_LABEL_CODE_POINTS}
-          onType={(text) =>
-            updateDraftScene(
-              key,
-              { part: sanitizeSingleLineText(text, MAX_LABEL_CODE_POINTS) },
-              'part',
-            )
-          }
-        />
-      )}
+      <SectionField scene={scene} />
       {!isHomework && texts}
       {ask !== undefined && (
         <QuestionForm

@@ -66,14 +66,16 @@ export function StepControls({ scene, endUs }: Props): ReactNode {
   );
 }
 
-/** Lines beyond the limit join the last rule, so that pasted text is not lost. */
-function splitLines(text: string): readonly string[] {
+/** Lines beyond the limit join the last one, so that pasted text is not lost. */
+export function splitLines(text: string, limit: number): readonly string[] {
   const lines = text.split('\n');
-  const rest = lines.splice(MAX_RULES - 1);
+  const rest = lines.splice(limit - 1);
   return rest.length === 0 ? lines : [...lines, rest.join(' ')];
 }
 
-export function RulesField({ scene: { key, rules } }: Pick<Props, 'scene'>): ReactNode {
+export function RulesField({
+  scene: { key, rules, keepsPicture },
+}: Pick<Props, 'scene'>): ReactNode {
   const { t } = useEditorTexts();
   const [startsOpen] = useState(rules !== undefined);
   return (
@@ -84,9 +86,20 @@ export function RulesField({ scene: { key, rules } }: Pick<Props, 'scene'>): Rea
         hint={t('writing.rulesHint')}
         value={rules?.join('\n') ?? ''}
         onType={(text) =>
-          updateDraftScene(key, { rules: text === '' ? undefined : splitLines(text) }, 'rules')
+          updateDraftScene(
+            key,
+            { rules: text === '' ? undefined : splitLines(text, MAX_RULES) },
+            'rules',
+          )
         }
       />
+      {rules !== undefined && (
+        <Checkbox
+          label={t('writing.keepsPicture')}
+          checked={keepsPicture === true}
+          onChange={(isOn) => updateDraftScene(key, { keepsPicture: isOn || undefined })}
+        />
+      )}
     </details>
   );
 }

@@ -1,5 +1,10 @@
 /** Says what the open scene needs of the page, which chooses its grid accordingly. */
-import { buildOpeningSlide, countSlideWords, hasFullScreenRules } from '../../../../lessons/slides';
+import {
+  buildOpeningSlide,
+  countSlideWords,
+  hidesPicture,
+  isRulesSlide,
+} from '../../../../lessons/slides';
 import type { ActiveLesson, SceneLayout } from '../../../state/stores/lessonStore';
 import {
   isHomework,
@@ -18,17 +23,24 @@ export const hasGivensOnSlide = (active: ActiveLesson): boolean =>
 export function fillsPage(active: ActiveLesson): boolean {
   const { scenes, end } = active.loaded.lesson;
   if (active.at < scenes.length) return active.instance?.key === null || isSheetShown(active);
-  return isHomework(active) || end !== undefined;
+  return isHomework(active) || end !== undefined || scenes.at(-1)?.textOnly === true;
+}
+
+export function chooseSlideKind(active: ActiveLesson): SceneLayout['kind'] {
+  const { scenes } = active.loaded.lesson;
+  const scene = scenes[active.at];
+  // The end shows the last scene's run, if there is one.
+  if (scene === undefined) return scenes.at(-1)?.textOnly ? 'text-slide' : 'brief-slide';
+  if (hidesPicture(scene)) return 'text-slide';
+  if (isRulesSlide(scene)) return 'rules-slide';
+  const words = countSlideWords(buildOpeningSlide(scene, String));
+  return !hasGivensOnSlide(active) && words <= MAX_BRIEF_WORDS ? 'brief-slide' : 'slide';
 }
 
 function describeSlide(active: ActiveLesson): SceneLayout {
   const scene = active.loaded.lesson.scenes[active.at];
-  const isBrief =
-    scene === undefined ||
-    (!hasGivensOnSlide(active) &&
-      countSlideWords(buildOpeningSlide(scene, String)) <= MAX_BRIEF_WORDS);
   return {
-    kind: scene && hasFullScreenRules(scene) ? 'rules-slide' : isBrief ? 'brief-slide' : 'slide',
+    kind: chooseSlideKind(active),
     statesBug: Boolean(scene?.shortSay || active.isNarrated),
   };
 }

@@ -11,7 +11,6 @@ import {
   buildAnswerSlide,
   buildOpeningSlide,
   buildSolvedSlide,
-  hasFullScreenRules,
   splitRules,
   splitSummary,
 } from '../../../../lessons/slides';
@@ -19,9 +18,10 @@ import { Button } from '../../../components/Button';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { goToLessonScene } from '../control/lessonController';
-import { hasGivensOnSlide } from '../control/sceneLayout';
+import { chooseSlideKind, hasGivensOnSlide } from '../control/sceneLayout';
 import { RulesCard } from './RulesCard';
 import { SceneGivens } from './SceneGivens';
+import { SceneTable } from './SceneTable';
 import { getSectionTitleAt } from '../control/lessonSections';
 import { LessonText } from './LessonText';
 import { getOptionLetter } from '../../../../lessons/answerOptionLetters';
@@ -43,11 +43,12 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
   const part = getSectionTitleAt(scenes, at);
   const pages = scene === undefined ? splitSummary(end) : splitRules(scene);
   const shown = pages[page] ?? [];
-  const isRulesSlide = scene !== undefined && hasFullScreenRules(scene);
+  const kind = chooseSlideKind(activeLesson);
+  const isTitle = scene ? scene.titleSlide === true : kind === 'text-slide';
   return (
-    <section className="room" data-rules={isRulesSlide} aria-labelledby="room-title">
+    <section className="room" data-kind={kind} data-title={isTitle} aria-labelledby="room-title">
       <p className="room__place">
-        <span dir="auto">{part === '' ? title : part}</span>
+        <span dir="auto">{part === '' || isTitle ? title : part}</span>
         {scene !== undefined && pages.length === 1 && (
           <span>{t('lesson.place', { at: at + 1, of: scenes.length })}</span>
         )}
@@ -82,6 +83,7 @@ export function PresentedLesson({ activeLesson }: Props): ReactNode {
           </div>
         ) : (
           <>
+            {scene.table && <SceneTable title={scene.title} table={scene.table} />}
             {page === 0 && <SceneText activeLesson={activeLesson} />}
             {shown.length > 0 && (
               <RulesCard rules={shown} start={pages.slice(0, page).flat().length + 1} />

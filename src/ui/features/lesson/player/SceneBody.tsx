@@ -4,6 +4,7 @@ import { useTranslation } from 'react-i18next';
 import type { LessonQuestion, SceneDryRun } from '../../../../lessons';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { findPlaceholderNames } from '../../../../lessons/fillMetricPlaceholders';
+import { isTextSlide } from '../../../../lessons/textSlides';
 import { EarlierRules, RulesCard } from './RulesCard';
 import type { AttemptProps } from './RetryButton';
 import { LessonText } from './LessonText';
@@ -15,6 +16,7 @@ import {
   needsGivens,
 } from '../control/sceneDisplayRules';
 import { SceneFigure, SceneGivens } from './SceneGivens';
+import { SceneTable } from './SceneTable';
 import { LessonSceneTask } from './SceneTask';
 import { useQuestionFit } from './useQuestionFit';
 
@@ -47,6 +49,13 @@ export function SceneBody({ activeLesson, report, Question }: Props): ReactNode 
       <p dir="auto" id="lesson-say" data-step={isNarrated && !rules}>
         <LessonText text={run?.fill(say) ?? say} />
       </p>
+    );
+  if (scene && isTextSlide(scene))
+    return (
+      <>
+        {scene.table && <SceneTable title={scene.title} table={scene.table} />}
+        {introduction}
+      </>
     );
   // CSS delays the loading message, because a lesson scene usually opens instantly.
   // A step's text does not wait for its run, so that the panel is never blank between steps.

@@ -1,4 +1,4 @@
-/** The Teach page: one lecture, a plan for two weeks, and the lecturer's own material. */
+/** The Teach page: one lecture, the lecturer's own material, and a plan for two weeks. */
 import { ClipboardCheck, Code, FilePenLine, Globe, Presentation } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -24,7 +24,16 @@ import './teach.css';
 
 registerUiTranslations(teachTexts);
 
-const HOMEWORK_TOPICS = ['ring-chang-roberts', 'bully'];
+/** The ready homework, made of practice topics. `cover` is the lesson whose picture its card shows. */
+const HOMEWORK = {
+  counting: { cover: 'itai-rodeh', topics: ['ring-chang-roberts', 'bully'], perTopic: Infinity },
+  // The later questions need more than the lecture shows.
+  fiveWays: {
+    cover: 'chubby-voting',
+    topics: ['bully', 'ring-highest-id', 'successor-watch', 'chubby', 'raft'],
+    perTopic: 2,
+  },
+} as const;
 const OVERVIEW = lectures.find(({ id }) => id === 'five-ways')!;
 const LAB = topics
   .flatMap(({ activities }) => activities)
@@ -57,8 +66,11 @@ export function TeachPage(): ReactNode {
       <section className="week week--overview">
         <h2 className="eyebrow">{t('teach.oneClass')}</h2>
         <LectureCard lecture={OVERVIEW} />
+        <HomeworkCard id="fiveWays" />
       </section>
-      {[HomeworkCard, LabCard].map((LastCard, week) => (
+      <OwnMaterial />
+      <h2 className="teach__plan">{t('teach.plan')}</h2>
+      {[0, 1].map((week) => (
         <section key={week} className="week">
           <h2>
             <span className="eyebrow">{t('teach.week')}</span> {week + 1}
@@ -66,10 +78,9 @@ export function TeachPage(): ReactNode {
           {lectures.slice(2 * week, 2 * week + 2).map((lecture) => (
             <LectureCard key={lecture.id} lecture={lecture} />
           ))}
-          <LastCard />
+          {week === 0 ? <HomeworkCard id="counting" /> : <LabCard />}
         </section>
       ))}
-      <OwnMaterial />
     </div>
   );
 }
@@ -164,23 +175,26 @@ function LectureCard({ lecture }: { readonly lecture: PlannedLecture }): ReactNo
   );
 }
 
-function HomeworkCard(): ReactNode {
+function HomeworkCard({ id }: { readonly id: keyof typeof HOMEWORK }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const [title, action] = [t('teach.homeworkTitle'), t('teach.setUp')];
+  const { cover, topics: topicIds, perTopic } = HOMEWORK[id];
+  const [title, action] = [t(`teach.homework.${id}.title`), t('teach.setUp')];
   return (
     <PlanCard
-      cover="itai-rodeh"
+      cover={cover}
       eyebrow={t('teach.homework')}
       title={title}
-      lines={[t('teach.homeworkAbout')]}
+      lines={[t(`teach.homework.${id}.about`)]}
     >
       <Button
         variant="outlined"
         icon={FilePenLine}
         aria-label={t('teach.of', { action, title })}
         onPress={() =>
-          withLessonEditor((editor) => editor.createReadyMadeHomework(app, title, HOMEWORK_TOPICS))
+          withLessonEditor((editor) =>
+            editor.createReadyMadeHomework(app, title, topicIds, perTopic),
+          )
         }
       >
         {action}
