@@ -31,8 +31,9 @@ async function startDraft(app: App, draft: LessonDraft): Promise<void> {
   if (scenes.length > 0 || mode !== undefined) draftStore.begin(draft);
   else draftStore.change(({ title }) => ({ ...draft, title: title || draft.title }));
   openLessonEditorPanel(app);
+  const first = draft.scenes.find(({ textOnly }) => !textOnly);
   // The scenes stay collapsed, so that the author sees them all.
-  await openSceneOnStage(app, draft.scenes[0]!.key);
+  if (first) await openSceneOnStage(app, first.key);
 }
 
 export function editCopy(app: App, lesson: Lesson): Promise<void> {
