@@ -30,6 +30,10 @@ test('finds commands, and Enter runs the highlighted one', FULL, async ({ page }
       ['slides', /^Slides/],
       ['shortcuts', /^Show keyboard shortcuts/],
       ['next leader', /next leader/],
+      ['demo', /^Make your own demo/],
+      ['lock', /^(?!n\d: Clock)/],
+      ['CAP', /^Partition with Raft/],
+      ['state machine', /^Same log, same table/],
     ] as const) {
       await field.fill(typed);
       await expect(options.first()).toHaveText(first);
@@ -88,6 +92,16 @@ test('finds commands, and Enter runs the highlighted one', FULL, async ({ page }
     await page.keyboard.press('Enter');
     await expect(conclave.node(node)).toHaveAccessibleName(PAUSED);
   });
+});
+
+test('opens a scene, and starts a demo', FULL, async ({ page }) => {
+  const palette = new CommandPalettePage(await openRaftRun(page, 'rest'));
+  await palette.run('demo', /^Make your own demo/);
+  await expect(page.locator('.scenario-name input')).toBeFocused();
+  await page.keyboard.type('Week 6\n');
+  await expect(palette.conclave.title).toHaveText('Week 6');
+  await palette.run('state machine', /^Same log, same table/);
+  await expect(page).toHaveURL(/#learn=consul&scene=12$/);
 });
 
 test('commands run by mouse and by keyboard are replayed from the URL', FULL, async ({ page }) => {

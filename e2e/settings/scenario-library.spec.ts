@@ -21,9 +21,9 @@ test('finds a scenario, and shows its name in the header and the tab', FULL, asy
   const library = await new Library(conclave).open();
 
   await test.step('browse', async () => {
-    await expect(library.essentialsHeading).toBeInViewport();
-    await expect(library.essentialCards.first()).toContainText('Raft, beginner');
-    await expect(library.thumbnailNodes(library.essentialCards.first())).toHaveCount(5);
+    await expect(library.ownHeading).toBeInViewport();
+    await expect(library.ownCards.first()).toContainText('Raft, beginner');
+    await expect(library.thumbnailNodes(library.ownCards.first())).toHaveCount(5);
     await library.expectLastThumbnailNotDrawn();
     await expect(library.thumbnailTextsAndTabStops).toHaveCount(0);
   });

@@ -6,18 +6,19 @@ import { expect } from './playwrightFixtures';
 export class Library {
   readonly search: Locator;
   readonly cards: Locator;
-  readonly essentialsHeading: Locator;
-  readonly essentialCards: Locator;
+  /** The heading and the cards of the open algorithm's section. */
+  readonly ownHeading: Locator;
+  readonly ownCards: Locator;
   /** The texts and tab stops inside thumbnails. */
   readonly thumbnailTextsAndTabStops: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
     const { dialog } = conclave;
-    const essentials = dialog.getByRole('region', { name: 'Essential scenarios' });
+    const own = dialog.getByRole('region', { name: /^Scenarios: / });
     this.search = dialog.getByRole('searchbox', { name: 'Filter the scenarios' });
     this.cards = dialog.getByRole('listitem');
-    this.essentialsHeading = essentials.getByRole('heading');
-    this.essentialCards = essentials.getByRole('listitem');
+    this.ownHeading = own.getByRole('heading');
+    this.ownCards = own.getByRole('listitem');
     this.thumbnailTextsAndTabStops = dialog.locator('.thumbnail').locator('text, [tabindex]');
   }
 

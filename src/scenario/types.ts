@@ -99,6 +99,8 @@ export interface LibraryListing {
   readonly variantNames?: { readonly [variant: string]: readonly string[] };
   /** The authors of books that teach a variant, by variant ID. They only narrow a longer search. */
   readonly variantBooks?: { readonly [variant: string]: readonly string[] };
+  /** What people call a preset besides its title, by preset ID. */
+  readonly aliases?: { readonly [preset: string]: readonly string[] };
   /** IDs of the presets that the library shows first. */
   readonly essentials?: readonly string[];
 }

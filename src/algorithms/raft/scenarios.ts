@@ -14,6 +14,12 @@ import { timerAndDiskScenarios } from './scenarios/timersAndDisks';
 
 export const listing: LibraryListing = {
   names: ['Ongaro', 'Ousterhout'],
+  aliases: {
+    'log-repair': ['nextIndex', 'matchIndex', 'log matching', 'consistency check'],
+    'figure-8-steps-d': ['commitIndex', 'commit rule', 'leader completeness'],
+    'returning-server': ['disruptive server'],
+    'snapshot-sent': ['InstallSnapshot'],
+  },
   essentials: ['leader-crashes', 'split-vote', 'old-leader', 'majority-lost', 'returning-pre-vote'],
 };
 

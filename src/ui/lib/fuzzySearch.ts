@@ -19,6 +19,13 @@ function stem(word: string): string {
     : lowercase;
 }
 
+const toWords = (text: string): string =>
+  ` ${(text.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).join(' ')} `;
+
+/** True if `text` has the typed words in a row, each of them whole. */
+export const containsPhrase = (text: string, typed: string): boolean =>
+  toWords(text).includes(toWords(typed));
+
 /** Returns a search function over `items`. An empty query returns all items in order. */
 export function createFuzzySearch<T>(
   items: readonly T[],

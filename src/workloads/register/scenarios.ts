@@ -2,7 +2,10 @@
 import type { LibraryListing } from '../../scenario/types';
 import { defineScenarios } from '../../sdk/defineScenarios';
 
-export const listing: LibraryListing = { names: ['key-value store'] };
+export const listing: LibraryListing = {
+  names: ['key-value store'],
+  aliases: { 'raft-split': ['CAP theorem', 'CP'], 'bully-split': ['AP'] },
+};
 
 const base = {
   name: null,

@@ -17,6 +17,7 @@ export const scenarioLibraryTexts = {
   'library.none': 'No results. Try a word such as crash, partition, pause, clock or lease.',
 
   'library.scenes': 'Ready-made scenes with questions',
+  'library.openSection': 'Scenarios: {{owner}}',
   'library.essentials': 'Essential scenarios',
   'library.textbook': 'Textbook exercises',
   'library.ownerSection': 'More scenarios: {{owner}}',
@@ -25,6 +26,7 @@ export const scenarioLibraryTexts = {
   'library.kind.practice': 'Practice',
   'library.kind.assignment': 'Lab: a programming assignment',
   'library.kind.lecture': 'Lecture',
+  'library.kind.scene': 'Scene in “{{title}}”',
   'library.kind.scenario': 'Scenario: {{subtitle}}',
   'library.kind.exercise': 'Textbook exercise: {{subtitle}}',
   // Words that find each kind of material. They are never shown.

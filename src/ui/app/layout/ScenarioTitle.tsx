@@ -5,7 +5,7 @@
  */
 import { Info, Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useRef, useState } from 'react';
+import { useRef } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -14,6 +14,7 @@ import { openDialog } from '../../features/settings/RunSetupPickers';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { useDocumentTitle } from '../../lib/useDocumentTitle';
 import {
+  canNameRun,
   isRunHidden,
   useComparison,
   useIsEditorOpen,
@@ -28,6 +29,8 @@ import { LazyBoundary } from '../../components/LazyBoundary';
 import { LazyNameField, LazySaveStatus } from './lazyComponents';
 import { useIsFirstScreen } from '../../state/persistence/useIsFirstScreen';
 
+const setNaming = (isNaming: boolean): void => pageStore.setState({ isNaming });
+
 export function ScenarioTitle(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
@@ -39,7 +42,7 @@ export function ScenarioTitle(): ReactNode {
   const isUntouched = useStore(stores.player, () => isFirstScreen && !session.canUndo);
   // The lesson editor has a title field of its own.
   const isInLesson = useGuide(({ collectsScenes }) => collectsScenes) && !isOwnWork;
-  const [isNaming, setNaming] = useState(false);
+  const isNaming = useStore(pageStore, (page) => page.isNaming);
   const typed = useRef('');
   const nameButton = useRef<HTMLButtonElement>(null);
   const lesson = useStore(getLessonStore(app), ({ active }) => active);
@@ -62,14 +65,11 @@ export function ScenarioTitle(): ReactNode {
     );
   const { about, notes, watch } = session.scenario;
   const hasDescription = lesson === null && Boolean(about || notes || watch?.length);
-  const canName =
-    app === app.router.apps.simulate && comparison === null && !isUntouched && !isInLesson;
+  const canName = canNameRun(app) && (isNaming || !isUntouched) && !isInLesson;
   const isRenamedByTitle = canName && name !== undefined && !hasDescription;
-  const startNaming = (): void => {
-    typed.current = '';
-    setNaming(true);
-  };
+  const startNaming = (): void => setNaming(true);
   const stopNaming = (byKey: boolean): void => {
+    typed.current = '';
     if (!byKey) return setNaming(false);
     flushSync(() => setNaming(false));
     nameButton.current?.focus();

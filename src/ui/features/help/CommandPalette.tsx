@@ -14,14 +14,15 @@ import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabula
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { openExampleScenario } from '../../state/catalog/openExampleScenario';
 import type { App } from '../../state/context/appContext';
-import { isRunHidden, getActiveApp } from '../../state/context/currentMode';
+import { canNameRun, isRunHidden, getActiveApp } from '../../state/context/currentMode';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { openGlossaryAt } from '../glossary/glossaryRequest';
+import { launchLessonScene } from '../lesson/player/lessonLauncher';
 import type { LibraryItem } from '../../state/catalog/libraryItems';
 import { buildLibraryItems } from '../../state/catalog/libraryItems';
 import { createLibrarySearch } from '../../state/catalog/search';
 import { runMenuChoice } from '../../state/actions/runMenuChoice';
-import { createFuzzySearch } from '../../lib/fuzzySearch';
+import { containsPhrase, createFuzzySearch } from '../../lib/fuzzySearch';
 import { PALETTE_SEARCH_KEYWORDS } from './searchKeywords';
 import { pageActionList, formatActionKey } from '../../state/actions/pageActions';
 import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/actions/paletteEntries';
@@ -59,6 +60,7 @@ interface PaletteItem {
 function openMaterial(app: App, item: LibraryItem): void {
   if (item.kind === 'term') openGlossaryAt(item.title);
   else if (item.kind === 'scenario') void openExampleScenario(app, item.example);
+  else if (item.kind === 'scene') launchLessonScene(app, item.lesson.id, item.at);
   else if (item.kind === 'link') void app.modes.navigate(item.material);
   else void app.modes.navigate({ kind: 'lesson', id: item.lesson.id });
 }
@@ -70,7 +72,7 @@ function describeMaterial(item: LibraryItem, t: TFunction): string {
   return t(`library.kind.${kind}`, { subtitle: item.subtitle });
 }
 
-/** Returns the lessons, scenarios, exercises, assignments and terms that match, best first. */
+/** Returns the lessons, scenes, scenarios, exercises, assignments and terms that match, best first. */
 function useMatchingMaterial(query: string): readonly PaletteItem[] {
   const app = useApp();
   const { t } = useTranslation();
@@ -113,6 +115,7 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
   const find = useMemo(() => {
     const page = pageActionList
       .filter(({ id, unlisted }) => unlisted !== true && (id !== 'quizMe' || canBranch(app)))
+      .filter(({ id }) => id !== 'demo' || isRunHidden(app) || canNameRun(app))
       .map((action): PaletteItem => ({
         id: `page ${action.id}`,
         title: t(`key.${action.id}`),
@@ -172,9 +175,13 @@ function useMatchingItems(query: string): readonly PaletteItem[] {
   const [commands, material] = [useMatchingCommands(query), useMatchingMaterial(query)];
   const algorithms = useMatchingAlgorithms(query);
   const showsRun = !isRunHidden(useApp());
-  // The commands for a hidden run come last.
+  const namesMaterial = containsPhrase(material[0]?.title ?? '', query);
+  const isNamed = ({ title, choice, keywords = '' }: PaletteItem): boolean =>
+    containsPhrase(`${title} ${choice} ${keywords}`, query);
+  // The commands for a hidden run come last. So do loose matches, such as Clock for "lock", if material fits better.
   const leading = commands
     .filter(({ id }) => showsRun || id.startsWith('page '))
+    .filter((command) => !namesMaterial || isNamed(command))
     .slice(0, MAX_LEADING_COMMANDS);
   const shownMaterial = material.slice(0, MAX_RESULTS / 2);
   return [...new Set([...algorithms, ...leading, ...shownMaterial, ...commands])].slice(

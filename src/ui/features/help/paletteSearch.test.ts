@@ -3,7 +3,7 @@
  * palette queries.
  */
 import { describe, expect, it } from 'vitest';
-import { createFuzzySearch } from '../../lib/fuzzySearch';
+import { containsPhrase, createFuzzySearch } from '../../lib/fuzzySearch';
 import { parsePaletteQueryNumbers } from '../../state/actions/nodeActions';
 import { parsePaletteQuery } from '../../state/actions/paletteEntries';
 
@@ -31,6 +31,12 @@ describe('search', () => {
     expect(search('fenced')).toEqual(['A fence at the bank']);
     expect(search('crsh n13')).toEqual(['Crash n13']);
     expect(search('zzz')).toEqual([]);
+  });
+
+  it('tells a typed phrase from its scattered or partial words', () => {
+    expect(containsPhrase('Leader key after a crash', 'leader  KEY')).toBe(true);
+    expect(containsPhrase('Move the leader with a key', 'leader key')).toBe(false);
+    expect(containsPhrase('n1: Clock', 'lock')).toBe(false);
   });
 
   it('returns all items in their original order for an empty query', () => {

@@ -18,6 +18,7 @@ import {
   SlidersHorizontal,
   Undo2,
 } from 'lucide-react';
+import { canNameRun } from '../context/currentMode';
 import { pageStore } from '../stores/globalUiStore';
 import { handleEscape } from './clusterShortcutHandlers';
 import { openProgramEditor } from './editorActions';
@@ -170,6 +171,12 @@ export const TOOL_PAGE_ACTIONS = {
     keys: [],
     icon: NotebookPen,
     go: (app) => app.modes.openLessonEditor(app, 'toggle'),
+  },
+  demo: {
+    group: 'page',
+    words: 'Make your own demo: name and save this run',
+    keys: [],
+    go: (app) => pageStore.setState({ isNaming: canNameRun(app) }),
   },
   toLesson: {
     group: 'page',

@@ -2,6 +2,7 @@
 import type { TFunction } from 'i18next';
 import { groupAlgorithms } from '../../../scenario/library/algorithmCatalog';
 import { glossaryPhrases } from '../../../i18n/en/glossaryPhrases';
+import { splitBoldText } from '../../../lessons/splitBoldText';
 import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import type { Material } from '../../../scenario/links/shortLinks';
 import { workloadRegistry } from '../../../workloads/registry';
@@ -23,6 +24,7 @@ interface ItemBase extends SearchableItem {
 export interface LibraryLessonItem extends ItemBase {
   readonly kind: 'lesson';
   readonly lesson: LessonSummary;
+  readonly parts: readonly LibraryLessonSceneItem[];
 }
 
 export interface LibraryScenarioItem extends ItemBase {
@@ -31,7 +33,7 @@ export interface LibraryScenarioItem extends ItemBase {
   readonly isEssential: boolean;
 }
 
-/** A scene of a built-in lesson, which an author can copy into a draft. */
+/** A scene of a built-in lesson, which Search opens, and an author can copy into a draft. */
 export interface LibraryLessonSceneItem extends ItemBase {
   readonly kind: 'scene';
   readonly lesson: LessonSummary;
@@ -78,7 +80,8 @@ function getVariantSearchNames(
 
 function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScenarioItem {
   const { id, title, owner, algorithm, variant, level, question, watch, point, citation } = example;
-  const essentials = libraryListings[owner.id]?.essentials ?? [];
+  const { essentials = [], aliases = {} } = libraryListings[owner.id] ?? {};
+  const preset = id.slice(id.indexOf('/') + 1);
   const isWorkload = !id.startsWith(`${algorithm}/`);
   // A book's exercises rank first for its author. For the algorithm's own author, the lesson does.
   const isFromOtherAuthor =
@@ -93,7 +96,7 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScen
       ? `${citation.author}, ${citation.section}`
       : t('library.scenarioSubtitle', { owner: owner.name, level: levelName }),
     example,
-    isEssential: essentials.some((preset) => id.endsWith(`/${preset}`)),
+    isEssential: essentials.includes(preset),
     owners: [owner.id],
     fields: {
       names: [
@@ -103,9 +106,12 @@ function createScenarioItem(example: ExampleScenario, t: TFunction): LibraryScen
       ],
       qualifiers: isWorkload ? [] : getVariantSearchNames(example, 'variantBooks'),
       title: isFromOtherAuthor ? [title, citation.author] : [title],
+      aliases: getOwnProperty(aliases, preset) ?? [],
       // Index a variant's ID as a topic, which ranks below names, because the ID may be a common
       // word such as `lease`.
       topics: [
+        // An ID of one word, such as `typical`, says too little.
+        preset.includes('-') ? preset : '',
         levelName,
         t(`library.keywords.${question}`),
         isWorkload ? algorithm : (variant ?? ''),
@@ -122,6 +128,34 @@ const getSceneTexts = ({ say, question, task }: SceneSummary): readonly string[]
   task ?? '',
 ];
 
+/** A lesson prints a term in bold where it explains that term. */
+const listBoldTerms = ({ say }: SceneSummary): readonly string[] =>
+  splitBoldText(say).flatMap(({ text, strong }) => (strong ? [text] : []));
+
+function createSceneItem(
+  lesson: LessonSummary,
+  at: number,
+  subtitle: string,
+): LibraryLessonSceneItem {
+  const scene = lesson.scenes[at]!;
+  const { title, part, owners } = scene;
+  return {
+    kind: 'scene',
+    id: `scene:${lesson.id}/${at}`,
+    title,
+    subtitle,
+    lesson,
+    at,
+    owners,
+    fields: {
+      names: owners.flatMap(getSearchNames),
+      title: [title],
+      topics: [lesson.title, part, ...listBoldTerms(scene)],
+      text: getSceneTexts(scene),
+    },
+  };
+}
+
 function createLessonItem(lesson: LessonSummary, t: TFunction): LibraryLessonItem {
   const { id, algorithm, title, about, scenes } = lesson;
   const owners = algorithm === null ? [] : [algorithm];
@@ -132,10 +166,13 @@ function createLessonItem(lesson: LessonSummary, t: TFunction): LibraryLessonIte
     subtitle: t('library.lessonSubtitle', { count: scenes.length }),
     lesson,
     owners,
+    parts: scenes.map((_, at) => createSceneItem(lesson, at, t('library.kind.scene', { title }))),
     fields: {
       names: [...owners.flatMap(getSearchNames), t('library.lesson')],
       title: [title],
-      topics: [...new Set(scenes.flatMap((scene) => [scene.title, scene.part]))],
+      topics: [
+        ...new Set(scenes.flatMap((scene) => [scene.title, scene.part, ...listBoldTerms(scene)])),
+      ],
       text: [about, ...scenes.flatMap(getSceneTexts)],
     },
   };
@@ -220,25 +257,11 @@ export function buildLibraryItemsForLessonScenes(
   t: TFunction,
 ): readonly LibraryLessonSceneItem[] {
   return lesson.scenes.flatMap((scene, at): readonly LibraryLessonSceneItem[] => {
-    const { title, part, question, task, owners } = scene;
+    const { question, task, owners } = scene;
     const text = question ?? task;
     if (text === null) return [];
     const values = { owner: ALGORITHM_AND_WORKLOAD_NAMES.get(owners.at(-1)!), text };
-    const item: LibraryLessonSceneItem = {
-      kind: 'scene',
-      id: `scene:${lesson.id}/${at}`,
-      title,
-      subtitle: t(task === null ? 'library.questionSubtitle' : 'library.taskSubtitle', values),
-      lesson,
-      at,
-      owners,
-      fields: {
-        names: owners.flatMap(getSearchNames),
-        title: [title],
-        topics: [lesson.title, part],
-        text: getSceneTexts(scene),
-      },
-    };
-    return [item];
+    const key = task === null ? 'library.questionSubtitle' : 'library.taskSubtitle';
+    return [createSceneItem(lesson, at, t(key, values))];
   });
 }

@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { glossaryTexts } from '../../../i18n/en/glossary';
 import { scenarioLibraryTexts } from '../../../i18n/en/simulate/scenarioLibrary';
 import { searchStopWords, searchSynonyms } from '../../../i18n/en/searchVocabulary';
-import { buildLibraryItems } from './libraryItems';
+import { buildLibraryItems, buildScenarioItems } from './libraryItems';
 import { createLibrarySearch } from './search';
 
 /**
@@ -30,7 +30,7 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   [
     'liveness',
     ['term:liveness', 'lesson:course/1-start-here'],
-    /term:(safety|property)|duel|majority-lost/,
+    /term:(safety|property)|duel|majority-lost|lesson:ring-highest-id/,
   ],
   ['Garcia-Molina', [], /^bully\/original-|lesson:bully/],
   ['Ongaro', ['lesson:raft'], /^raft\//],
@@ -101,6 +101,8 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
 
 const vocabulary = { stopWords: searchStopWords, synonyms: searchSynonyms };
 let search: (query: string, openAlgorithm?: string) => readonly string[];
+/** Returns the first result of Search, and that of the scenario list. A scene is named by its title. */
+let findFirst: (query: string) => readonly (string | undefined)[];
 
 beforeAll(async () => {
   const i18n = createInstance();
@@ -108,7 +110,16 @@ beforeAll(async () => {
   await i18n.init({ lng: 'en', resources: { en: { translation } }, keySeparator: false });
   const items = buildLibraryItems(i18n.t);
   const find = createLibrarySearch(items, vocabulary);
-  search = (query, openAlgorithm = 'raft') => find(query, openAlgorithm).map(({ id }) => id);
+  // A scene stands for its lesson.
+  search = (query, openAlgorithm = 'raft') =>
+    find(query, openAlgorithm).map((item) =>
+      item.kind === 'scene' ? `lesson:${item.lesson.id}` : item.id,
+    );
+  const findScenario = createLibrarySearch(buildScenarioItems(i18n.t), vocabulary);
+  findFirst = (query) => {
+    const [item] = find(query, 'bully');
+    return [item?.kind === 'scene' ? item.title : item?.id, findScenario(query, 'bully')[0]?.id];
+  };
 });
 
 describe('library search', () => {
@@ -117,6 +128,23 @@ describe('library search', () => {
     expect(top.length).toBeGreaterThan(0);
     expect(top).toEqual(expect.arrayContaining([...required]));
     expect(top.filter((id) => !required.includes(id) && !acceptable?.test(id))).toEqual([]);
+  });
+
+  it.for([
+    ['bad leader', 'orchestrator/bad-leader'],
+    ['rogue leader', 'orchestrator/bad-leader'],
+    ['state machine', 'Same log, same table', 'register/calm'],
+    ['CAP', 'register/raft-split'],
+    ['nextIndex', 'raft/log-repair'],
+    ['next index', 'raft/log-repair'],
+    ['log matching property', 'raft/log-repair'],
+  ])('finds "%s" by what people call it', ([query, first, scenario = first]) => {
+    expect(findFirst(query!)).toEqual([first, scenario]);
+  });
+
+  it('opens a lesson at its start if the query names the whole lesson', () => {
+    expect(findFirst('Ongaro')[0]).toBe('lesson:raft');
+    expect(findFirst('bully lesson')[0]).toBe('lesson:bully');
   });
 
   it('prefers the open algorithm among equally good matches', () => {

@@ -14,6 +14,8 @@ export interface SearchFields {
    */
   readonly qualifiers?: readonly string[];
   readonly title: readonly string[];
+  /** What else people call the item. A query that contains a whole alias matches it as the title. */
+  readonly aliases?: readonly string[];
   /** Short phrases that say what the item covers, such as a lesson's scene titles. */
   readonly topics: readonly string[];
   readonly text: readonly string[];
@@ -46,6 +48,8 @@ const FIELD_WEIGHTS = [
  * proportional share.
  */
 const TITLE_COVERAGE_WEIGHT = 2;
+/** The share of a field's weight that is added if it has the query's words in a row. */
+const PHRASE_BONUS = 0.5;
 /** Score multipliers for inexact matches. An exact match of the typed word scores 1. */
 const QUALITY = { synonym: 0.9, prefix: 0.7, related: 0.6 };
 /** Results below this fraction of the best score are left out. */
@@ -129,7 +133,9 @@ function parseConcepts(
   return concepts;
 }
 
-type IndexedFields = Readonly<Record<Exclude<keyof SearchFields, 'qualifiers'>, string>>;
+type IndexedFields = Readonly<Record<(typeof FIELD_WEIGHTS)[number][0], string>> & {
+  readonly aliases: readonly Phrase[];
+};
 
 function scoreConcept(fields: IndexedFields, concept: Concept): number {
   let best = 0;
@@ -141,12 +147,23 @@ function scoreConcept(fields: IndexedFields, concept: Concept): number {
 }
 
 /** Returns the fraction of the title's words that the query matches. Merely related words do not count. */
-function getTitleCoverage({ title }: IndexedFields, concepts: readonly Concept[]): number {
+function getTitleCoverage(title: Phrase, concepts: readonly Concept[]): number {
   const matched = concepts
     .flat()
     .filter(({ phrase, quality }) => quality > QUALITY.related && title.includes(phrase))
     .flatMap(({ phrase }) => splitPhrase(phrase));
   return new Set(matched).size / new Set(splitPhrase(title)).size;
+}
+
+function applyAlias(fields: IndexedFields, concepts: readonly Concept[]): IndexedFields {
+  const alias = fields.aliases.find((one) => getTitleCoverage(one, concepts) === 1);
+  return alias === undefined ? fields : { ...fields, title: alias };
+}
+
+function scorePhrase(fields: IndexedFields, concepts: readonly Concept[]): number {
+  if (concepts.length < 2) return 0;
+  const phrase = `${concepts.map(([typed]) => typed!.phrase.trimEnd()).join('')} `;
+  return scoreConcept(fields, [{ phrase, quality: PHRASE_BONUS }]);
 }
 
 const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b, 0);
@@ -155,7 +172,8 @@ const sum = (values: readonly number[]): number => values.reduce((a, b) => a + b
  * Scores every item against the query. Rare search terms count more, and each term that an item
  * lacks lowers its score sharply.
  */
-function scoreItems(index: readonly IndexedFields[], concepts: readonly Concept[]): number[] {
+function scoreItems(items: readonly IndexedFields[], concepts: readonly Concept[]): number[] {
+  const index = items.map((fields) => applyAlias(fields, concepts));
   const matches = concepts
     .map((concept) => index.map((fields) => scoreConcept(fields, concept)))
     .map((scores) => ({ scores, count: scores.filter((score) => score > 0).length }))
@@ -167,15 +185,31 @@ function scoreItems(index: readonly IndexedFields[], concepts: readonly Concept[
     if (found.length === 0) return 0;
     const coverage = sum(found.map(({ rarity }) => rarity)) / total;
     const score = sum(found.map(({ scores, rarity }) => scores[at]! * rarity)) / total;
-    return (score + TITLE_COVERAGE_WEIGHT * getTitleCoverage(fields, concepts)) * coverage;
+    const titleBonus = TITLE_COVERAGE_WEIGHT * getTitleCoverage(fields.title, concepts);
+    return (score + titleBonus + scorePhrase(fields, concepts)) * coverage;
   });
+}
+
+/** Returns the index of the best part that has all search terms which do not name the whole, or -1. */
+function findPart(
+  whole: IndexedFields,
+  parts: readonly IndexedFields[],
+  concepts: readonly Concept[],
+): number {
+  const rest = concepts.filter((one) => !scoreConcept({ ...whole, topics: '', text: '' }, one));
+  if (rest.length === 0) return -1;
+  const scores = scoreItems(parts, rest).map((score, at) =>
+    rest.every((one) => scoreConcept(parts[at]!, one) > 0) ? score : 0,
+  );
+  return scores.findIndex((score) => score > 0 && score === Math.max(...scores));
 }
 
 /**
  * Returns a search function that lists the best matches first. Among equal matches, items about the
- * open algorithm or workload (`openOwner`) come first.
+ * open algorithm or workload (`openOwner`) come first. If the query is about one of an item's
+ * `parts`, such as a lesson's scene, that part takes the item's place.
  */
-export function createLibrarySearch<T extends SearchableItem>(
+export function createLibrarySearch<T extends SearchableItem & { readonly parts?: readonly T[] }>(
   items: readonly T[],
   vocabulary: SearchVocabulary,
 ): (query: string, openOwner: string) => readonly T[] {
@@ -188,35 +222,42 @@ export function createLibrarySearch<T extends SearchableItem>(
     for (const word of words) counts.set(word, (counts.get(word) ?? 0) + 1);
     return words;
   };
-  const indexField = (texts: readonly string[]): string =>
-    texts.map((text) => toPhrase(tokenizeAndCount(text))).join('');
-  const index = items.map(({ fields: { names, title, topics, text } }) => ({
-    names: indexField(names),
-    title: indexField(title),
-    topics: indexField(topics),
-    text: indexField(text),
-  }));
+  const toPhrases = (texts: readonly string[] = []): readonly Phrase[] =>
+    texts.map((text) => toPhrase(tokenizeAndCount(text)));
+  const indexField = (texts?: readonly string[]): string => toPhrases(texts).join('');
+  const indexItem = ({ fields }: SearchableItem): IndexedFields => ({
+    names: indexField(fields.names),
+    title: indexField(fields.title),
+    aliases: toPhrases(fields.aliases),
+    topics: indexField(fields.topics),
+    text: indexField(fields.text),
+  });
+  const index = items.map(indexItem);
+  const partIndex = items.map(({ parts = [] }) => parts.map(indexItem));
   const qualifiedIndex = index.map((fields, at) => ({
     ...fields,
-    names: fields.names + indexField(items[at]!.fields.qualifiers ?? []),
+    names: fields.names + indexField(items[at]!.fields.qualifiers),
   }));
   const synonyms = parseSynonyms(vocabulary.synonyms, tokenizeAndCount);
   // Frequent words come first, so they win among equally close corrections.
   const known = [...counts.keys()].sort((a, b) => counts.get(b)! - counts.get(a)!);
   return (query, openOwner) => {
-    // A query of only stop words, such as "what if", can still be a synonym when written as one word.
+    // "next index" is known as one word. So is "what if", which has only stop words.
     const joined = splitWords(query).join('');
     const typed = tokenize(query);
-    const isJoined = typed.length === 0 && synonyms.has(toPhrase([joined]));
+    const isJoined = counts.has(joined) && !synonyms.has(toPhrase(typed));
     const words = (isJoined ? [joined] : typed).map((word) => correctTypos(word, known));
     const concepts = parseConcepts(words, synonyms, (word) => counts.has(word));
     const scores = scoreItems(concepts.length > 1 ? qualifiedIndex : index, concepts);
     const minScore = Math.max(0, ...scores) * MIN_RELATIVE_SCORE;
     const isOpen = ({ owners }: T): number => Number(owners.includes(openOwner));
     return items
-      .map((item, at) => ({ item, score: scores[at]! }))
+      .map((item, at) => ({ item, at, score: scores[at]! }))
       .filter(({ score }) => score > minScore)
       .sort((a, b) => b.score - a.score || isOpen(b.item) - isOpen(a.item))
-      .map(({ item }) => item);
+      .map(
+        ({ item, at }) =>
+          item.parts?.[findPart(qualifiedIndex[at]!, partIndex[at]!, concepts)] ?? item,
+      );
   };
 }

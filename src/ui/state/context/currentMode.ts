@@ -64,3 +64,6 @@ export const getShownApp = ({ router }: App): App => router.apps[router.shown.ge
 /** Returns the `App` that the buttons on screen act on. In a comparison, it acts on all clusters. */
 export const getActiveApp = (app: App): App =>
   getComparison(getShownApp(app))?.combinedApp ?? getShownApp(app);
+
+export const canNameRun = (app: App): boolean =>
+  app === app.router.apps.simulate && getComparison(app) === null;

@@ -53,6 +53,8 @@ export interface PageState {
   /** The list that is shown instead of Simulate. The run of Simulate stays open behind it. */
   readonly index: IndexView | null;
   readonly dialog: DialogId | null;
+  /** True while the top bar shows the field for the run's name. */
+  readonly isNaming: boolean;
   /** Whether single-key shortcuts are enabled. Users must be able to disable them (WCAG 2.1.4). */
   readonly singleKeys: boolean;
   /** The cluster view labels messages in plain words ("Vote for me?") instead of their real names. */
@@ -66,6 +68,7 @@ export const pageStore = createStore<PageState>(() => ({
   theme: 'system',
   index: null,
   dialog: null,
+  isNaming: false,
   singleKeys: true,
   plainLabels: false,
   loadError: null,

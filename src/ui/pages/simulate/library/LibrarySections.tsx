@@ -1,4 +1,4 @@
-/** The scenario list without a search: essential scenarios, textbook exercises, and the others by algorithm. */
+/** The scenario list without a search: the open algorithm's, and then the others' essentials, textbook exercises and the rest. */
 import type { ReactNode } from 'react';
 import { useId } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -13,37 +13,35 @@ interface Props extends Omit<CardsProps, 'layout'> {
   readonly openOwner: string;
 }
 
+const isEssential = (item: LibraryCardItem): boolean =>
+  item.kind === 'scenario' && item.isEssential;
+
 export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode {
   const { t } = useTranslation();
   const select = (kind: LibraryCardItem['kind']) => items.filter((item) => item.kind === kind);
-  const essentials = items.filter((item) => item.kind === 'scenario' && item.isEssential);
-  const textbook = items
+  const own = select('scenario').filter(({ owners }) => owners.includes(openOwner));
+  const foreign = select('scenario').filter((item) => !own.includes(item));
+  const essentials = foreign.filter(isEssential);
+  const textbook = foreign
     .filter((item) => item.kind === 'scenario' && item.example.citation !== undefined)
     .sort((a, b) => (a.owners[0] ?? '').localeCompare(b.owners[0] ?? ''));
-  const others = select('scenario').filter(
-    (item) => !essentials.includes(item) && !textbook.includes(item),
-  );
+  const others = foreign.filter((item) => !essentials.includes(item) && !textbook.includes(item));
   return (
     <>
+      <Section title={t('library.scenes')} rows={select('scene')} onAdded={onAdded} />
       <Section
-        title={t('library.scenes')}
-        items={select('scene')}
-        layout="rows"
+        title={t('library.openSection', { owner: ALGORITHM_AND_WORKLOAD_NAMES.get(openOwner) })}
+        tiles={own.filter(isEssential)}
+        rows={own.filter((item) => !isEssential(item))}
         onAdded={onAdded}
       />
-      <Section
-        title={t('library.essentials')}
-        items={essentials}
-        layout="tiles"
-        onAdded={onAdded}
-      />
-      <Section title={t('library.textbook')} items={textbook} layout="rows" onAdded={onAdded} />
-      {[...new Set([openOwner, ...ALGORITHM_AND_WORKLOAD_NAMES.keys()])].map((owner) => (
+      <Section title={t('library.essentials')} tiles={essentials} onAdded={onAdded} />
+      <Section title={t('library.textbook')} rows={textbook} onAdded={onAdded} />
+      {[...ALGORITHM_AND_WORKLOAD_NAMES.keys()].map((owner) => (
         <Section
           key={owner}
           title={t('library.ownerSection', { owner: ALGORITHM_AND_WORKLOAD_NAMES.get(owner) })}
-          items={others.filter(({ owners }) => owners.includes(owner))}
-          layout="rows"
+          rows={others.filter(({ owners }) => owners.includes(owner))}
           onAdded={onAdded}
         />
       ))}
@@ -51,13 +49,20 @@ export function LibrarySections({ items, openOwner, onAdded }: Props): ReactNode
   );
 }
 
-function Section({ title, ...cards }: CardsProps & { readonly title: string }): ReactNode {
+interface SectionProps extends Pick<CardsProps, 'onAdded'> {
+  readonly title: string;
+  readonly tiles?: CardsProps['items'];
+  readonly rows?: CardsProps['items'];
+}
+
+function Section({ title, tiles = [], rows = [], onAdded }: SectionProps): ReactNode {
   const id = useId();
-  if (cards.items.length === 0) return null;
+  if (tiles.length + rows.length === 0) return null;
   return (
     <section aria-labelledby={id}>
       <h3 id={id}>{title}</h3>
-      <LibraryCards {...cards} />
+      {tiles.length > 0 && <LibraryCards items={tiles} layout="tiles" onAdded={onAdded} />}
+      {rows.length > 0 && <LibraryCards items={rows} layout="rows" onAdded={onAdded} />}
     </section>
   );
 }

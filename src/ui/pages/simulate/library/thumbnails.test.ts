@@ -29,7 +29,8 @@ describe('library listings', () => {
   it.each([...ALGORITHM_AND_WORKLOAD_NAMES.keys()])(
     'of %s name only scenarios and variants that exist',
     async (owner) => {
-      const { essentials: presets = [], variantNames = {} } = libraryListings[owner]!;
+      const { essentials: shown = [], aliases = {}, variantNames = {} } = libraryListings[owner]!;
+      const presets = [...shown, ...Object.keys(aliases)];
       const folder = getEntryById(owner).algorithm;
       const variants = (await loadAlgorithm(folder))?.variantNames ?? [];
       const ids = exampleScenarios.map(({ id }) => id);
