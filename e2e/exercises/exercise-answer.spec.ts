@@ -1,6 +1,11 @@
 /** Tests the Textbook collection, the answer in the Overview and the worked solution. */
 import { ConclavePage } from '../support/conclavePageObject';
-import { ExerciseAnswer, ExerciseForm, WorkedSolutionDialog } from '../support/exercisePageObjects';
+import {
+  ExerciseAnswer,
+  ExerciseAttempt,
+  ExerciseForm,
+  WorkedSolutionDialog,
+} from '../support/exercisePageObjects';
 import { downloadFile } from '../support/fileTransfer';
 import { CommandPalettePage } from '../support/commandPalettePageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
@@ -62,6 +67,55 @@ test(
     await expect(answer.total).toHaveText('16');
   },
 );
+
+test('an own exercise takes the answer, with a hint, and then plays', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const [form, answer] = [new ExerciseForm(conclave), new ExerciseAnswer(conclave)];
+  const attempt = new ExerciseAttempt(conclave);
+  await conclave.open();
+  await form.open();
+  await form.choose('Bully');
+  await form.type(form.ids, '0-7');
+  await form.type(form.starters, '4');
+  await page.keyboard.press('Enter');
+  await attempt.chooseNode('6');
+  await expect(attempt.feedback).toContainText('Correct.');
+  await expect(attempt.next).toBeFocused();
+  await page.keyboard.press('Enter');
+
+  await attempt.enter(99);
+  await expect(attempt.feedback).toContainText(/Try once more.*Hint: .* one election each/);
+  await attempt.enter(98);
+  await expect(attempt.feedback).toContainText(/Incorrect\..*Correct answer: 6/);
+  await attempt.next.click();
+  await attempt.skip.click();
+
+  await test.step('an answer under another convention is recognized', async () => {
+    await attempt.enter(12);
+    await expect(attempt.feedback).toContainText('set “Messages to a crashed node” to');
+    await answer.convention('Messages to a crashed node').press('ArrowRight');
+    await expect(attempt.feedback).toContainText('Correct.');
+    await attempt.next.click();
+  });
+
+  await test.step('the answers outlast a visit to another page', async () => {
+    await conclave.goToPage('Learn');
+    await conclave.goToPage('Simulate');
+    await expect(attempt.box).toContainText('ELECTION messages: 3 (you answered 98)');
+    await expect(answer.total).toHaveText('0');
+  });
+
+  await attempt.enter(4);
+  await expect(attempt.feedback).toContainText('Correct.');
+  await conclave.expectPlaying(true);
+  await answer.show.click();
+  await expect(answer.winner('6')).toBeVisible();
+  await expect(attempt.feedback).toContainText('Correct.');
+
+  await answer.edit.click();
+  await form.start.click();
+  await expect(attempt.box).toContainText('Question 1 of 5');
+});
 
 test(
   'Raft exercises show their logs, and the answer explains each vote',
@@ -142,7 +196,8 @@ test(
         untilMs: 900,
       }),
     );
-    await conclave.openPanel('Overview');
+    await expect(new ExerciseAttempt(conclave).box).toContainText('Question 1');
+    await conclave.expectPlaying(false);
     await answer.show.click();
     await expect(answer.region).toContainText('Can win at the start: n2');
   },

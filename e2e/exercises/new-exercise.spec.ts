@@ -119,7 +119,7 @@ test(
     await expect(round).toBeFocused();
     await expect(round).toHaveAccessibleDescription(/no effect.*already down/);
     await form.type(form.twistCell('Event 1', 'Nodes'), 'n2');
-    await form.stepThrough.click();
+    await form.start.click();
     await expect(answer.region).toContainText(/At time 2, node n2 crashes.*4 rounds on link n1–n3/);
     await answer.show.click();
     await expect(answer.winner('n1')).toBeVisible();
@@ -142,14 +142,14 @@ test('an error is linked to its field, and nothing typed is lost', FULL, async (
   await expect(form.dialog).toContainText('3 nodes, clockwise: P1 → P2 → P3 → P1');
   await expect(form.starters, 'node 5 no longer exists').toHaveValue('');
   await form.type(form.starters, '9');
-  await form.stepThrough.click();
+  await form.start.click();
   await expect(form.starters).toBeFocused();
   await expect(form.starters).toHaveAccessibleDescription(/no node "9".*P1, P2, P3/);
   await page.keyboard.press('Escape');
   await form.open();
   await expect(form.ids).toHaveValue('P1-P3');
   await form.type(form.starters, '2');
-  await form.stepThrough.click();
+  await form.start.click();
   await expect(conclave.clock).toContainText(/(?<![.\d])0 delays/);
   await conclave.expectPlaying(false);
   await expect.poll(() => conclave.getLinkInUrl()?.document['timing']).toBe('textbook');
@@ -183,6 +183,7 @@ test('logs can be pasted, typed and edited with the arrow keys', FULL, async ({ 
   await page.keyboard.type('2');
   await form.type(form.starters, 'b');
   await page.keyboard.press('Enter');
+  await new ExerciseAnswer(conclave).show.click();
   await conclave.expectLeader('b');
   await expect
     .poll(() => conclave.getLinkInUrl()?.document['initial'])

@@ -10,7 +10,7 @@ export class ExerciseForm {
   readonly ids: Locator;
   readonly starters: Locator;
   readonly showAnswer: Locator;
-  readonly stepThrough: Locator;
+  readonly start: Locator;
   readonly conventions: Locator;
 
   constructor(private readonly conclave: ConclavePage) {
@@ -18,7 +18,7 @@ export class ExerciseForm {
     this.ids = this.field('Node IDs');
     this.starters = this.field('Starts the election');
     this.showAnswer = this.dialog.getByRole('button', { name: 'Show the answer' });
-    this.stepThrough = this.dialog.getByRole('button', { name: 'Step through' });
+    this.start = this.dialog.getByRole('button', { name: 'Start exercise' });
     this.conventions = this.dialog.getByText(/^Conventions/);
   }
 
@@ -139,6 +139,31 @@ export class ExerciseAnswer {
 
   convention(name: string): Locator {
     return this.region.getByRole('combobox', { name });
+  }
+}
+
+/** The box in the Overview that takes a student's answer. */
+export class ExerciseAttempt {
+  readonly box: Locator;
+  readonly feedback: Locator;
+  readonly next: Locator;
+  readonly skip: Locator;
+
+  constructor({ page }: ConclavePage) {
+    this.box = page.getByRole('group', { name: 'Your answers' });
+    this.feedback = this.box.getByRole('status');
+    this.next = this.box.getByRole('button', { name: 'Next question' });
+    this.skip = this.box.getByRole('button', { name: 'Skip' });
+  }
+
+  async chooseNode(name: string): Promise<void> {
+    await this.box.getByRole('radio', { name, exact: true }).check();
+    await this.box.getByRole('button', { name: 'Check answer' }).click();
+  }
+
+  async enter(number: number): Promise<void> {
+    await this.box.getByRole('textbox').fill(String(number));
+    await this.box.getByRole('textbox').press('Enter');
   }
 }
 

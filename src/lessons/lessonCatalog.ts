@@ -94,9 +94,13 @@ async function loadOne(files: LessonFiles, id: string): Promise<LoadedLesson> {
 export const loadLessonCatalog = (): Promise<readonly LessonCatalogEntry[]> =>
   Promise.all(listSources(getLessonFiles()).map(createEntry));
 
-/** Reads all practice templates, in the order of their algorithms. */
-export const loadPracticeCatalog = (): Promise<readonly LessonCatalogEntry[]> =>
-  Promise.all(listSources(getPracticeFiles()).map(createEntry));
+/** Reads the practice templates of one algorithm, or of all in their order. */
+export const loadPracticeCatalog = (algorithm?: string): Promise<readonly LessonCatalogEntry[]> =>
+  Promise.all(
+    listSources(getPracticeFiles())
+      .filter((one) => one.algorithm === (algorithm ?? one.algorithm))
+      .map(createEntry),
+  );
 
 /** Loads one built-in lesson without reading the others. Rejects if there is none with this ID. */
 export const loadBuiltInLesson = (id: string): Promise<LoadedLesson> =>

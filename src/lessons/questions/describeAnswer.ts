@@ -34,7 +34,7 @@ export function describeAnswer(
     };
   const text = formatResponse(response);
   if (!isCorrect || ask?.answer === undefined) return { text, because: '', steps: [] };
-  return { text, because: run.fill(ask.because ?? ''), steps: explainAnswer(run) };
+  return { text, because: run.fill(ask.because ?? ''), steps: explainAnswer(run, response) };
 }
 
 /** Returns the method behind a computed answer, without its steps. Empty if it could name the node that is asked for. */

@@ -5,6 +5,7 @@ import { appendTimeUnit } from '../../lib/textFormats';
 import { explainIgnoredTimeouts } from '../../session/exercises/explainIgnoredTimeouts';
 import type { Playhead, RunView } from '../../session/types';
 import type { SceneDryRun } from '../sceneDryRun';
+import type { QuestionResponse } from '../types';
 import { computeAnswer } from './computeAnswer';
 import { deriveWithAlgorithm, explainMessages, explainRounds } from './explainCounts';
 import {
@@ -22,6 +23,7 @@ import {
   explainTally,
   explainVoters,
 } from './explainVotes';
+import { isCorrectResponse } from './responses';
 
 function explainWinner(
   run: RunView,
@@ -59,11 +61,18 @@ function explainDuration(
   return [...steps, wait];
 }
 
-/** Returns the steps that follow the author's explanation, or none. The dry run must be finished. */
-export function explainAnswer({ scene, run, from, until }: SceneDryRun): readonly string[] {
+/**
+ * Returns the steps that follow the author's explanation, or none. The dry run must be finished.
+ * An exercise in milliseconds counts differently from a scene, so steps that do not lead to `stated` are dropped.
+ */
+export function explainAnswer(
+  { scene, run, from, until }: SceneDryRun,
+  stated?: QuestionResponse,
+): readonly string[] {
   const spec = scene.scene.ask?.answer;
   if (spec === undefined || from === null || until === null) return [];
   const answer = computeAnswer(run, spec, from, until);
+  if (answer && stated && !isCorrectResponse(stated, answer)) return [];
   if (answer?.type === 'node') return explainWinner(run, from, until, answer.value);
   if (answer?.type === 'nodes' && spec.type === 'nodes') {
     if (spec.of === 'voters') return explainVoters(run, from, until, answer.value, spec.candidate);

@@ -123,6 +123,15 @@ function describeTiming(
   return asked.asksCost || isRace ? ['Every message takes one round (one message delay).'] : [];
 }
 
+/** States the algorithm's rules that the questions of `parts` need. The run must have textbook timing. */
+export function describeRules(run: RunView, parts: readonly LessonScene[]): string {
+  const rules = findDefinition(run.scenario)?.describeRules?.(
+    run.params,
+    findAskedTopics(run, parts),
+  );
+  return rules?.filter(Boolean).join(' ') ?? '';
+}
+
 interface InstanceTextOptions {
   /** True if the sentences go with the bare figure, which shows the logs and the graph. */
   readonly hasFigure?: boolean;
@@ -145,7 +154,6 @@ export function describeInstance(
   const definition =
     getTextbookTiming(scenario, algorithm) === undefined ? null : findDefinition(scenario);
   const omitsStarters = !asked.asksCost && !asked.asksWinner && !asked.asksLog;
-  const rules = omitsStarters ? [] : (definition?.describeRules?.(run.params, asked) ?? []);
   const describedParams = [
     ...(definition?.conventions.map(({ id }) => id) ?? []),
     ...(definition?.describedParams ?? []),
@@ -158,7 +166,7 @@ export function describeInstance(
       describedParams,
     }),
     ...(hasFigure ? [] : describeLogs(run)),
-    rules.filter(Boolean).join(' '),
+    definition && !omitsStarters ? describeRules(run, parts) : '',
     [
       ...(definition ? describeTiming(run, asked, definition) : []),
       ...(definition ? describeCounting(run, asked) : []),

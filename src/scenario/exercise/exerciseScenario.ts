@@ -333,7 +333,7 @@ export function listStarters(scenario: Scenario): readonly NodeId[] {
 }
 
 /** Like `listStarters`, but includes the nodes that start by default. */
-function resolveStarters(scenario: Scenario, algorithm: Algorithm): readonly NodeId[] {
+export function resolveStarters(scenario: Scenario, algorithm: Algorithm): readonly NodeId[] {
   const listed = listStarters(scenario);
   const definition = findDefinition(scenario);
   const { leader, down = [] } = scenario.initial ?? {};

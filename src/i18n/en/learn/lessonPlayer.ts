@@ -46,6 +46,14 @@ export const lessonPlayerTexts = {
   'lesson.toScene': 'Back to scene {{at}}',
   'lesson.toEnd': 'Back to the end',
 
+  'attempt.title': 'Your answers',
+  'attempt.place': 'Question {{at}} of {{of}}',
+  'attempt.random': 'This depends on random numbers. Step through the run to see them.',
+  'attempt.next': 'Next question',
+  'attempt.restart': 'Start over',
+  'attempt.right': '{{label}}: {{correct}}',
+  'attempt.wrong': '{{label}}: {{correct}} (you\u00a0answered\u00a0{{given}})',
+
   'lesson.done': 'Done.',
   'lesson.actsOf': 'Actions used: {{count}} of {{most}}',
   'lesson.acts_one': '{{count}} action so far',

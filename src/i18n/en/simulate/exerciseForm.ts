@@ -1,6 +1,7 @@
 /** Texts for the "New exercise" form. */
 export const exerciseFormTexts = {
-  'exercise.intro': 'Enter a textbook question, and Conclave solves it.',
+  'exercise.intro':
+    'Enter a textbook question. Conclave checks your answer, and shows the solution.',
   'exercise.loadFailed': 'The algorithm could not be loaded. Check your connection.',
   'exercise.unsupported':
     'This form cannot show the nodes or the initial state of the open exercise, so it starts a new one.',
@@ -119,5 +120,5 @@ export const exerciseFormTexts = {
   'exercise.conventions': 'Conventions (if your book counts differently)',
   'exercise.conventionsChanged': 'Conventions ({{count}} changed)',
   'exercise.showAnswer': 'Show the answer',
-  'exercise.stepThrough': 'Step through',
+  'exercise.start': 'Start exercise',
 } as const;

@@ -26,6 +26,7 @@ import { runScenarioBatch } from '../../../experiments/batchRunner';
 import { buildBatchStatisticsReport } from '../../../experiments/statistics';
 import type { LoadedLesson } from '../../../lessons';
 import { computeCorrectResponse, listAnswerSpecs } from '../../../lessons';
+import { loadExerciseQuestions } from '../../../lessons/exercises/exerciseQuestions';
 import { loadScene, loadScenes } from '../../../lessons/testing/loadTestLesson';
 import { RandomStream } from '../../../lib/seededRandomStream';
 import { listSeeds } from '../../../lib/testing/testDepth';
@@ -105,6 +106,17 @@ function readOverview({ scenario, algorithm }: Exercise): Shown {
     total,
     time,
     byType,
+  };
+}
+
+/** Reads the responses that the Overview's box accepts. Without messages, it asks only for the winner. */
+async function readAnswerBox({ scenario, algorithm }: Exercise): Promise<Shown> {
+  const questions = await loadExerciseQuestions(scenario, algorithm);
+  const accepted = new Map(questions.map(({ label, read, answer }) => [label, read(answer).value]));
+  return {
+    winner: accepted.get('Winner') as string | null,
+    total: Number(accepted.get('Messages in total') ?? 0),
+    time: Number(accepted.get('Time') ?? 0),
   };
 }
 
@@ -243,6 +255,7 @@ async function expectOneAnswer(exercise: Exercise): Promise<void> {
   const { clusters } = JSON.parse(await readCli(scenario, ...compare)) as { clusters: RunReport[] };
   const places: { readonly [place: string]: readonly Shown[] } = {
     Overview: [readOverview(exercise)],
+    'answer box': [await readAnswerBox(exercise)],
     Compare: readComparison(exercise),
     'Run many times': [readManyRuns(exercise)],
     'lab as text': [{ ...expected, ...(await readLabText(scenario)) }],

@@ -6,7 +6,7 @@ import type { Scenario } from '../../../scenario/types';
 import { hasExplicitTiming } from '../../../session/exercises/exerciseTime';
 
 /** An exercise in milliseconds has a stop time and the delay of each link. */
-const isExercise = (scenario: Scenario): boolean =>
+export const isExercise = (scenario: Scenario): boolean =>
   scenario.branch === undefined &&
   (scenario.timing === 'textbook' ||
     hasExplicitTiming({ ...scenario, network: { links: scenario.network?.links ?? {} } }));

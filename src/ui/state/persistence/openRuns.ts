@@ -25,6 +25,7 @@ import { getComparison, getShownApp } from '../context/currentMode';
 import type { RunRoute } from '../../lib/route';
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import { getModePage } from '../modes/modeTransitions';
+import { isExercise } from '../guides/runGuide';
 import type { Run } from '../actions/replaceRun';
 import { replaceRun, runFragments } from '../actions/replaceRun';
 
@@ -50,8 +51,11 @@ const DEFAULT_RUN_PREVIEW_US = 200_000;
 export type RunCommit = Commit<App | null>;
 
 /** An exercise opens paused, so that it does not give its answer away. */
-const shouldPlay = ({ guide }: App, { timing }: Scenario): boolean =>
-  timing !== 'textbook' && !prefersReducedMotion() && !guide.getState().isProjected;
+const shouldPlay = ({ guide }: App, scenario: Scenario): boolean =>
+  scenario.timing !== 'textbook' &&
+  !isExercise(scenario) &&
+  !prefersReducedMotion() &&
+  !guide.getState().isProjected;
 
 /** Learn keeps its scenes, a branch its revisions, and Code its programs and revisions. Every other run belongs to Simulate. */
 function chooseApp(
@@ -180,15 +184,15 @@ export async function loadRunLink(
     const isOwnRun = 'showsCode' in entry;
     if (entry.showsCode && source.kind === 'run' && source.lab)
       linkedAssignmentStore.setState({ id: source.lab, hasRun: true });
-    const isExercise = app.mode.getState().kind === 'exercise' && beside === undefined;
-    if (isOwnRun && isExercise) resumeExercise(app);
+    const isAlone = beside === undefined;
+    if (isOwnRun && isAlone && app.mode.getState().kind === 'exercise') resumeExercise(app);
     advanceToTimeOf(app.session, at);
     // A link to a specific event opens paused.
     startRun(app, position === undefined && shouldPlay(app, scenario), historyMode);
     linkCodec?.showRunOpenedNotices(app.session, loaded, result.notes, isOwnRun);
     if (answer?.by !== undefined)
       showNotice({ key: 'notice.answer', values: { by: answer.by }, tone: 'info', way: null });
-    if (historyMode !== 'again' && isExercise && !isOwnRun) showQuestion(app, scenario);
+    if (historyMode !== 'again' && isAlone && !isOwnRun) showQuestion(app, scenario);
     compare?.(app, at?.us !== undefined, 'revise');
     return app;
   };
@@ -237,9 +241,9 @@ function toFailedResult(error: unknown): Result<never> {
   return { ok: false, problems };
 }
 
-/** An exercise makes no sense without its question, which is in the Overview. */
-function showQuestion({ stores, guide }: App, { about, timing }: Scenario): void {
-  if (about && timing === 'textbook' && !guide.getState().isProjected)
+/** An exercise makes no sense without its question and the box for its answer, which are in the Overview. */
+function showQuestion({ stores, guide }: App, scenario: Scenario): void {
+  if (isExercise(scenario) && !guide.getState().isProjected)
     stores.view.setState(({ panel }) => ({ panel: panel ?? 'overview' }));
 }
 

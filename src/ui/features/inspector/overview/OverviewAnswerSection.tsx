@@ -1,6 +1,6 @@
 /**
- * The Overview's section on an exercise. Until the run ends, it shows only the question and the counts
- * so far, so that a lecturer can step through the election without revealing the answer.
+ * The Overview's section on an exercise. Until the run ends, it shows only the question, the box for a student's
+ * answer and the counts so far, so that stepping through the election does not reveal the answer.
  */
 import { CircleDashed, Crown } from 'lucide-react';
 import type { ReactNode } from 'react';
@@ -31,6 +31,8 @@ import { getExerciseProgress } from '../../../../session/exercises/exerciseAnswe
 import { getTimeUnit } from '../../../../scenario/displayUnit';
 import { describeOverwrittenEntries } from '../../../../session/logs/overwrittenEntries';
 import { Button } from '../../../components/Button';
+import { createLazyComponent } from '../../../components/createLazyComponent';
+import { LazyBoundary } from '../../../components/LazyBoundary';
 import { Select } from '../../../components/forms/Select';
 import { seekToAnswer, switchConvention } from '../../../state/actions/exerciseActions';
 import { useApp, useSessionTick, useGuide } from '../../../state/context/appContext';
@@ -43,6 +45,10 @@ import { VariantSelect } from './VariantSelect';
 import { useTimeFormatter } from '../../../../i18n/initTranslations';
 import './overviewAnswer.css';
 
+const ExerciseAttempt = createLazyComponent(
+  async () => (await import('../../lesson/exercise/ExerciseAttempt')).ExerciseAttempt,
+);
+
 /** `children` follow the answer, above its conventions. */
 export function OverviewAnswer({ children }: { readonly children?: ReactNode }): ReactNode {
   const { t } = useTranslation();
@@ -52,6 +58,7 @@ export function OverviewAnswer({ children }: { readonly children?: ReactNode }):
   const isInLesson = useGuide(({ ownsRun }) => ownsRun);
   // Switching reopens the run, which would leave a lesson's scene or end a comparison.
   const isFixed = useComparison() !== null || isInLesson;
+  const isProjected = useGuide((guide) => guide.isProjected);
   const progress = getExerciseProgress(session);
   if (progress === null) return null;
   const { answer, counts } = progress;
@@ -81,6 +88,11 @@ export function OverviewAnswer({ children }: { readonly children?: ReactNode }):
           <ActionButton action="solution" showLabel variant="outlined" />
         )}
       </div>
+      {!isFixed && !isProjected && (
+        <LazyBoundary>
+          <ExerciseAttempt isSolved={answer !== null} />
+        </LazyBoundary>
+      )}
       {answer !== null && <Elections answer={answer} />}
       <Counts {...progress} />
       <VariantSelect isDisabled={isFixed} />

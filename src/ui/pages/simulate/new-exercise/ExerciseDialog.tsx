@@ -164,7 +164,7 @@ export function ExerciseDialog(): ReactNode {
       className="column exercise"
       onSubmit={(event) => {
         event.preventDefault();
-        void submit('answer');
+        void submit('start');
       }}
     >
       <p className="note">{t('exercise.intro')}</p>
@@ -210,10 +210,10 @@ export function ExerciseDialog(): ReactNode {
           </p>
         )}
         <Button submits variant="primary">
-          {t('exercise.showAnswer')}
+          {t('exercise.start')}
         </Button>
-        <Button variant="outlined" onPress={() => void submit('start')}>
-          {t('exercise.stepThrough')}
+        <Button variant="outlined" onPress={() => void submit('answer')}>
+          {t('exercise.showAnswer')}
         </Button>
         <Button className="exercise__reset" onPress={clearDraft}>
           {t('exercise.reset')}

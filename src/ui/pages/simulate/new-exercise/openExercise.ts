@@ -1,4 +1,4 @@
-/** Opens a scenario from the exercise form, paused at its answer or at its start. */
+/** Opens a scenario from the exercise form, paused at its start, where the Overview asks for the answer, or at that answer. */
 import type { Scenario } from '../../../../scenario/types';
 import { hasAnswer } from '../../../../session/exercises/exerciseAnswer';
 import { seekToAnswer } from '../../../state/actions/exerciseActions';
@@ -15,8 +15,8 @@ export async function openExercise(
   if (app === null) return;
   const { controls, stores } = app;
   controls.toStart();
-  if (at === 'start') return;
   stores.view.setState({ panel: 'overview' });
+  if (at === 'start') return;
   // Under realistic timing, heartbeats keep the run going after the election.
   if (hasAnswer(scenario)) seekToAnswer(app);
   else controls.nextLeader();
