@@ -84,14 +84,16 @@ describe('two nodes that believe they lead', () => {
     expect(new Set(late!.map(({ x, w }) => Math.round(x + w))).size).toBe(1);
   });
 
-  it('chubby: shows the lock holder without a crown, and its session as deleted once the lock moves', async () => {
+  it('chubby: crowns only the lock holder, and shows its session as deleted once the lock moves', async () => {
     const session = await loadPresetSession('chubby', 'cut-off');
     const findNode = ({ nodes }: StageScene, id: string) => nodes.find((node) => node.id === id)!;
     const before = buildSceneAt(session, 1900);
     expect([findNode(before, 'c1').glyph, listOwners(before, 'leading')]).toEqual([
-      'keeps',
+      'crown',
       ['c1'],
     ]);
+    expect(before.nodes.filter(({ seated }) => seated).map(({ id }) => id)).toEqual(['c1']);
+    expect(findNode(before, 'n1').glyph).toBe('keeps');
     // While its Chubby session is in jeopardy (its lease has expired locally), the client still
     // trusts a lock that another client now holds.
     const after = buildSceneAt(session, 5900);
@@ -100,7 +102,7 @@ describe('two nodes that believe they lead', () => {
       isAlarm: true,
       bar: { isUngranted: false },
     });
-    expect([findNode(after, 'c2').glyph, listOwners(after, 'leading')]).toEqual(['keeps', ['c2']]);
+    expect([findNode(after, 'c2').glyph, listOwners(after, 'leading')]).toEqual(['crown', ['c2']]);
   });
 });
 

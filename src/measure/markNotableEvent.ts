@@ -13,8 +13,10 @@ const NOTABLE_KINDS: ReadonlySet<EventKind> = new Set([
 /** Returns true if the message, judged by content alone, is traffic that recurs in a healthy cluster. */
 export function isRoutineMessage({ presentation }: Algorithm, message: AnyMessage): boolean {
   const describe = presentation.messages[message.type];
-  if (describe === undefined || !presentation.routine(message)) return false;
-  return describe(message).shape !== 'refusal';
+  const isRoutine = describe !== undefined && presentation.routine(message);
+  if (!isRoutine && !presentation.bookkeeping?.includes(message.type)) return false;
+  const shape = describe?.(message).shape;
+  return shape !== 'refusal' && (isRoutine || shape !== 'announce');
 }
 
 /** `facts` are all facts of the run so far, including the step's. */

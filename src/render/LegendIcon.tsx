@@ -135,7 +135,6 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   asking: () => renderNode('is-asking'),
   electing: () => renderNode('is-asking'),
   waiting: () => renderNode('is-waiting'),
-  holds: () => renderNode('is-holding'),
   keeps: () => renderNode('is-keeping', 'store'),
   acting: () => (
     <g className="node is-acting">

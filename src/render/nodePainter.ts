@@ -237,7 +237,6 @@ function getNodeClass(node: NodeDrawingData): string {
   if (node.writing) name += ' is-writing';
   if (node.selected) name += ' is-selected';
   if (node.gathered) name += ' is-gathered';
-  if (node.glyph === 'keeps')
-    name += node.kind === 'client' ? ' is-keeping is-holding' : ' is-keeping';
+  if (node.glyph === 'keeps') name += ' is-keeping';
   return node.glyph === 'hand' || node.glyph === 'electing' ? `${name} is-asking` : name;
 }

@@ -72,7 +72,19 @@ interface Support {
   readonly total: number;
 }
 
-export function hasSolidCrown(world: WorldView, status: ClusterStatus, id: NodeId): boolean {
+export function hasSolidCrown(
+  algorithm: Algorithm,
+  world: WorldView,
+  status: ClusterStatus,
+  id: NodeId,
+): boolean {
+  const master = algorithm.authority(world)?.leader ?? null;
+  const claims = algorithm.listLockClaims?.(world, master);
+  if (claims) {
+    const claim = claims.find(({ node }) => node === id);
+    if (!claim || world.node(id).role !== 'primary' || status.stale.includes(id)) return false;
+    return claim.isGranted || master === null || status.conflicting.includes(id);
+  }
   const leaders = [
     status.working,
     ...status.conflicting,
@@ -123,7 +135,7 @@ export function computeExpectedLeadership(
   for (const [id, { votes }] of ballots)
     shares.set(id, `${votes.filter((vote) => vote.endsWith(' yes')).length} of ${votes.length}`);
   const getLeaderStatus = ({ id, belief }: NodeView): LeaderStatus => {
-    if (hasSolidCrown(world, status, id))
+    if (hasSolidCrown(algorithm, world, status, id))
       return status.conflicting.includes(id) ? 'split' : 'leads';
     if (status.stale.includes(id)) return 'claims';
     if (leadershipRule === 'granted' || !isAnnouncing(id)) return 'claims';
@@ -148,14 +160,16 @@ export function computeExpectedLeadership(
     const usual = common?.belief.leader ?? null;
     return usual !== null && belief.leader !== usual;
   };
+  const hasLock = Boolean(algorithm.listLockClaims?.(world, null));
+  const leading = world.ids
+    .map((id) => world.node(id))
+    .filter(({ up, role }) => up && presentation.roles[role]?.glyph === 'crown');
   return {
     status,
-    leaderWord: algorithm.listLockClaims?.(world, null) ? 'Primary' : 'Leader',
+    leaderWord: hasLock ? 'Primary' : 'Leader',
     algorithm: algorithm.id,
-    crowns: new Map(leaders.map((node) => [node.id, getLeaderStatus(node)])),
-    leading: new Set(
-      live.filter(({ role }) => presentation.roles[role]?.glyph === 'crown').map(({ id }) => id),
-    ),
+    crowns: new Map((hasLock ? leading : leaders).map((node) => [node.id, getLeaderStatus(node)])),
+    leading: new Set(leading.map(({ id }) => id)),
     asking: world.ids
       .map((id) => world.node(id))
       .filter(

@@ -250,7 +250,7 @@ export class ReferenceSimulation {
     );
     const listed = [...own, ...layerVariables];
     const isEstablished = view.leaderships.some((leadership) => leadership.node === node.id);
-    const seated = hasSolidCrown(view, status, node.id);
+    const seated = hasSolidCrown(this.algorithm, view, status, node.id);
     return {
       up: node.up,
       paused: node.up && node.paused,

@@ -108,8 +108,6 @@ function collectRole(collector: LegendCollector, node: NodeDrawingData, hasTitle
   // Both leaders of a split brain have the usual title.
   if (glyph === 'crown') collector.add(getCrownLegendKey(node), '', hasTitle && !node.split);
   else if (glyph === 'crashed') collector.add(glyph, '', hasTitle);
-  else if (glyph === 'keeps' && node.kind === 'client')
-    collector.add('holds', node.roleDoes, hasTitle);
   else if (glyph !== 'plain')
     collector.add(glyph === 'hand' ? 'asking' : glyph, node.roleDoes, hasTitle);
   else if (node.kindWord !== '') collector.add(`kind.${node.kind}`, node.kindWord, hasTitle);
@@ -224,7 +222,6 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'held',
   'token',
   'keeps',
-  'holds',
   'tick',
   'routine',
   'wiped',

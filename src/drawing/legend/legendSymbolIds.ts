@@ -12,7 +12,6 @@ export type LegendKey =
   | 'asking'
   | 'electing'
   | 'keeps'
-  | 'holds'
   | 'countdown'
   | 'agreed'
   | 'tally'

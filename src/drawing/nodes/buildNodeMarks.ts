@@ -14,7 +14,8 @@ import type {
 } from '../../engine/protocol';
 import { listReachableNodes } from '../../lib/graphs/graphSearch';
 import { getRunHistory } from '../../narration/runHistoryIndex';
-import { listCrowned } from '../../measure/clusterStatus';
+import { findLockHolder } from '../../engine/nodes/nodeRoles';
+import { hasPrimary, listCrowned } from '../../measure/clusterStatus';
 import { getStatus } from '../../measure/measureAtPlayhead';
 import { isNewlyElected } from '../../narration/key-events/newlyElectedLeader';
 import type { RunView } from '../../session/types';
@@ -264,9 +265,19 @@ function countSupport(
   return progress.have >= progress.need ? null : { unit: 'nodes', ...progress };
 }
 
+/** True if the node gets a crown. If the candidates grant a lock, only its holders do. */
+export const claimsCrown = (run: RunView, { id, up, role, belief }: NodeView): boolean =>
+  hasPrimary(run)
+    ? up && run.algorithm.presentation.roles[role]?.glyph === 'crown'
+    : belief.leader === id;
+
 /** True if the node gets a solid crown. */
 export function isShownAsLeader(run: RunView, id: NodeId, status = getStatus(run)): boolean {
-  return listCrowned(run.world, status).includes(id);
+  const { algorithm, world } = run;
+  const holder = findLockHolder(algorithm, world);
+  if (holder === undefined) return listCrowned(world, status).includes(id);
+  if (!claimsCrown(run, world.node(id)) || status.stale.includes(id)) return false;
+  return id === holder || status.conflicting.includes(id);
 }
 
 function formatBadge(context: NodeDrawingContext, node: NodeView, view: StageViewOptions): string {
@@ -345,7 +356,7 @@ export function buildNodeDrawingData(
   const badge = formatBadge(context, node, view);
   const ring = buildNodeTimerOrVoteRing(context, node, decorations);
   const { conflicting, stale } = view.status ?? getStatus(context.run);
-  const claims = node.belief.leader === node.id;
+  const claims = claimsCrown(context.run, node);
   const seated = claims && isShownAsLeader(context.run, node.id, view.status);
   const elected =
     claims &&

@@ -3,6 +3,7 @@
  * for the timeline. The history grows with the run, and must be rebuilt when the run is forked.
  */
 import type { Attempt, Fact, NodeId, Micros } from '../../engine/protocol';
+import { hasPrimary } from '../../measure/clusterStatus';
 import type { RunView } from '../../session/types';
 
 /**
@@ -34,13 +35,15 @@ interface NodeRecord {
 }
 
 export function getNodeStatus(
-  { algorithm }: RunView,
+  run: RunView,
   node: NodeId,
   { up, role, belief, leaderships }: Pick<NodeRecord, 'up' | 'role' | 'belief' | 'leaderships'>,
 ): TimelineNodeStatus {
-  const glyph = algorithm.presentation.roles[role]?.glyph;
+  const glyph = run.algorithm.presentation.roles[role]?.glyph;
   if (!up) return 'down';
-  if (leaderships > 0) return 'leads';
+  // A lock's holder leads, and the master that grants the lock is only a server.
+  if (glyph === 'keeps') return 'plain';
+  if (leaderships > 0 || (glyph === 'crown' && hasPrimary(run))) return 'leads';
   if (belief === node || glyph === 'crown') return 'claims';
   return glyph === 'hand' || glyph === 'electing' ? 'stands' : 'plain';
 }

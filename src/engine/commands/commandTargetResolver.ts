@@ -5,6 +5,7 @@ import { RandomStream } from '../../lib/seededRandomStream';
 import { findNodeStillDown } from '../nodes/initiallyDownNodes';
 import {
   findLastNaming,
+  findLockHolder,
   findStartingLeader,
   findTargetLeader,
   listFollowers,
@@ -96,6 +97,10 @@ export class CommandTargetResolver {
         return this.select(findTargetLeader(view, spec.initial.state?.leader), 'noLeader');
       case 'store-leader':
         return this.select(spec.algorithm.storeLeader?.(view), 'noLeader');
+      case 'lock:holder': {
+        const holder = findLockHolder(spec.algorithm, view);
+        return holder === undefined ? this.findOne('leader') : this.select(holder, 'noLeader');
+      }
       case 'follower':
       case 'any':
         return this.pickRandom(target);

@@ -31,6 +31,7 @@ export type CommandTarget =
   | NodeId
   | 'leader'
   | 'store-leader'
+  | 'lock:holder'
   | 'follower'
   | 'any'
   | `follower:${number}`

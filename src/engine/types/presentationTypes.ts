@@ -14,8 +14,8 @@ import type { LogPresentation } from './logPresentationTypes';
 import type { Texts, TranslatablePhrase } from './textTypes';
 
 /**
- * The symbols that show a node's role without relying on color. `keeps` marks a special role other
- * than the elected leader, such as a lock holder or a store's internal leader.
+ * The symbols that show a node's role without relying on color. `keeps` marks the leader among a
+ * service's servers.
  */
 export type RoleGlyph = 'crown' | 'hand' | 'plain' | 'waiting' | 'electing' | 'keeps';
 
@@ -191,7 +191,10 @@ export interface Presentation {
   readonly grants?: readonly string[];
   /** True for traffic that recurs when nothing is wrong (heartbeats, pings). */
   readonly routine: (message: AnyMessage) => boolean;
-  /** Types of routine message that stay in the background even when a new leader sends them. */
+  /**
+   * Types of message that stay in the background even when a new leader sends them, unless their shape
+   * is `refusal` or `announce`. Unlike `routine`, this affects only the views.
+   */
   readonly bookkeeping?: readonly string[];
   /**
    * The timers to draw. The longest setting of a `detection` timer is the longest time that a
@@ -219,6 +222,8 @@ export interface Presentation {
   readonly periods: (params: object) => {
     readonly routineUs: Micros;
     readonly detectionUs: Micros;
+    /** The longest time for which a failed client keeps the leader's lock from the others. */
+    readonly handoverUs?: Micros;
   };
   /**
    * The translation key of the algorithm's word for an election attempt, such as "ballot". Needed
@@ -257,7 +262,7 @@ export interface Presentation {
    * Returns a sentence about anything unusual in the current leader's situation, or null if all is
    * normal. It is shown instead of the reason the node is the leader, and only for a working leader.
    */
-  readonly underLeader?: (world: WorldView, leader: NodeId) => TranslatablePhrase | null;
+  readonly underLeader?: (world: WorldView, leader: NodeId) => LeaderlessExplanation | null;
   /**
    * Returns the translation key of what a paused leader will do when it resumes, before checking
    * that it is still the leader. Returns null if it will do nothing.

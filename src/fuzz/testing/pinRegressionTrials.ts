@@ -2,9 +2,11 @@
 import type { Algorithm, ParamSpec } from '../../engine/protocol';
 import { mapValues } from '../../lib/collections/mapValues';
 
-const hideNewRingParams = (params: readonly ParamSpec[] = []): readonly ParamSpec[] =>
+const NEW_PARAMS = ['staggerPings', 'serversReady', 'watchOnly'];
+
+const hideNewParams = (params: readonly ParamSpec[] = []): readonly ParamSpec[] =>
   params
-    .filter(({ name }) => name !== 'staggerPings')
+    .filter(({ name }) => !NEW_PARAMS.includes(name))
     .map((spec) => (spec.name === 'initiators' ? { ...spec, choices: ['all', 'detector'] } : spec));
 
 export function pinRegressionTrials({ specialCase: _, ...algorithm }: Algorithm): Algorithm {
@@ -12,13 +14,14 @@ export function pinRegressionTrials({ specialCase: _, ...algorithm }: Algorithm)
     const added = ['initiators', 'staggerPings'];
     return { ...algorithm, params: algorithm.params.filter(({ name }) => !added.includes(name)) };
   }
-  if (algorithm.variants === undefined) return algorithm;
+  if (algorithm.variants === undefined)
+    return { ...algorithm, params: hideNewParams(algorithm.params) };
   return {
     ...algorithm,
     variantNames: algorithm.variantNames.filter((name) => name !== 'highest-id'),
     variants: mapValues(algorithm.variants, (variant) => ({
       ...variant,
-      params: hideNewRingParams(variant.params),
+      params: hideNewParams(variant.params),
     })),
   };
 }

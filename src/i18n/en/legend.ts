@@ -18,7 +18,6 @@ export const legendTexts = {
   'legend.asking': 'candidate',
   'legend.electing': 'running an election',
   'legend.waiting': 'waiting',
-  'legend.holds': 'lock holder',
   'legend.keeps': 'leader of the service',
   'legend.countdown': 'time until a timer fires',
   'legend.votes': 'votes granted (hatched: rejected)',

@@ -42,6 +42,7 @@ const basicCommandTexts = {
   crashRobs: '{{node, Node}} crashes, so {{leader, node}} loses its majority.',
   crashManyRobs: '{{nodes, Node}} crash, so {{leader, node}} loses its majority.',
   crashLeader: '{{node, Node}}, the leader{for}, crashes.',
+  crashPrimary: '{{node, Node}}, the primary, crashes while it holds the lock.',
   crashBeliever: '{{node, Node}}, which believed it was the leader, crashes.',
   crashWorking: '{{node, Node}}, the leader, crashes.',
   restart: '{{node, Node}} restarts.',

@@ -10,6 +10,8 @@ import type {
   NodeId,
   TranslatablePhrase,
 } from '../../engine/protocol';
+import { hasPrimary } from '../../measure/clusterStatus';
+import { getStatusAfter } from '../../measure/statusHistory';
 import type { RunView } from '../../session/types';
 import { createPhraseWithTerm } from '../rounds/electionRoundLabels';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from '../key-events/keyEvent';
@@ -204,6 +206,13 @@ function describeCrash(
       createPhraseWithTerm(run, `${what}Leader`, lost.attempt, { node }),
     );
   }
+  const { working } = getStatusAfter(run.statusChanges, summary.event);
+  if (what !== 'wipe' && working === node && hasPrimary(run))
+    return createKeyEventDescription(
+      'crash',
+      targets,
+      createNarrationPhrase(`${what}Primary`, { node }),
+    );
   const wasClaimingLeadership = summary.before.some((claim) => claim.node === node);
   if (wasClaimingLeadership) {
     // A working leader has the crown, even if it is not established yet.

@@ -2,7 +2,12 @@
  * Describes what blocks progress, such as a stalled disk, a missing quorum or an unexpired lease.
  * It uses the state at the playhead, because the captions include countdowns and counts.
  */
-import type { BlockingLease, NodeId, TranslatablePhrase } from '../../engine/protocol';
+import type {
+  BlockingLease,
+  LeaderlessExplanation,
+  NodeId,
+  TranslatablePhrase,
+} from '../../engine/protocol';
 import { hasPrimary } from '../../measure/clusterStatus';
 import { METRICS } from '../../measure/metrics';
 import { findOutageStart } from '../../measure/statusHistory';
@@ -35,14 +40,16 @@ export function describeLeadershipObstacle(run: RunView): TranslatablePhrase | n
     describeStalledDisk(run, node) ??
     describeRemovedVoter(run, node) ??
     // During a partition it is more important to report which nodes the leader cannot reach.
-    (world.groups.length > 1 ? null : (algorithm.presentation.underLeader?.(world, node) ?? null))
+    (world.groups.length > 1
+      ? null
+      : withCountdown(run, algorithm.presentation.underLeader?.(world, node)))
   );
 }
 
 function describeMissingLeader(run: RunView): TranslatablePhrase | null {
   return (
     diagnoseMissingQuorum(run)?.phrase ??
-    describeAwaitedCondition(run) ??
+    withCountdown(run, run.algorithm.presentation.explainNoLeader?.(run.world)) ??
     describeBlockingLease(run) ??
     describeLeaderlessCoordinationService(run) ??
     describeRemovedCandidate(run) ??
@@ -145,9 +152,11 @@ function describeBlockingLease(run: RunView): TranslatablePhrase | null {
   });
 }
 
-/** Returns the algorithm's own explanation of what the election is waiting for. */
-function describeAwaitedCondition(run: RunView): TranslatablePhrase | null {
-  const found = run.algorithm.presentation.explainNoLeader?.(run.world) ?? null;
+/** Fills in the time that is left, if the algorithm's own explanation describes a wait. */
+function withCountdown(
+  run: RunView,
+  found: LeaderlessExplanation | null = null,
+): TranslatablePhrase | null {
   if (found?.until === undefined) return found;
   const countdown = getCountdown(run, found.until);
   return countdown && { key: found.key, values: { ...found.values, ...countdown } };

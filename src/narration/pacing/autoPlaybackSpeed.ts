@@ -36,6 +36,8 @@ const PLAYBACK_SECONDS_PER_HEARTBEAT = 1;
  * seconds.
  */
 export const PLAYBACK_SECONDS_PER_DETECTION_TIMEOUT = 4;
+/** A lock can stay unavailable for a minute. Auto playback shows that wait in this many seconds. */
+const PLAYBACK_SECONDS_PER_HANDOVER = 7;
 /**
  * Auto playback slows down so that even the fastest non-routine message is visible for this many
  * seconds.
@@ -73,8 +75,12 @@ export interface AutoPlaybackSpeed {
  */
 export function computeAutoPlaybackSpeed(run: RunView, us: Micros): AutoPlaybackSpeed {
   if (hasRounds(run)) return { msPerSecond: 1 / PLAYBACK_SECONDS_PER_ROUND, why: 'default' };
-  const { routineUs, detectionUs } = run.algorithm.presentation.periods(run.params);
-  const quiet = clampSpeed(routineUs / 1000 / PLAYBACK_SECONDS_PER_HEARTBEAT);
+  const { routineUs, detectionUs, handoverUs = 0 } = run.algorithm.presentation.periods(run.params);
+  const quietUs = Math.max(
+    routineUs / PLAYBACK_SECONDS_PER_HEARTBEAT,
+    handoverUs > 0 && isLockChangingHands(run, us) ? handoverUs / PLAYBACK_SECONDS_PER_HANDOVER : 0,
+  );
+  const quiet = clampSpeed(quietUs / 1000);
   const election = isElectionInProgress(run, us)
     ? clampSpeed(detectionUs / 1000 / PLAYBACK_SECONDS_PER_DETECTION_TIMEOUT)
     : MAX_SPEED;
@@ -98,6 +104,13 @@ export function computeAutoPlaybackSpeed(run: RunView, us: Micros): AutoPlayback
   }
   const why = election < quiet ? 'paceElection' : 'default';
   return { msPerSecond: slowest, why: isHeld ? 'paceHeld' : why };
+}
+
+/** Returns true if the master works, but no client works as the primary. */
+function isLockChangingHands(run: RunView, us: Micros): boolean {
+  const events = run.trace.countAt(us);
+  const { working } = getStatusAfter(run.statusChanges, events);
+  return working === null && findWorkingLeader(run, events) !== null;
 }
 
 function clampSpeed(msPerSecond: number): number {

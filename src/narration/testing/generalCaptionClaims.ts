@@ -374,6 +374,8 @@ const changes: Statements = {
   'crashLeader powerLeader wipeLeader': ({ was }, v) => isEstablishedLeader(was, v.node, v.attempt),
   '*Believer crashWorking': ({ was }, v) =>
     believesItIsLeader(was, v.node) && !isEstablishedLeader(was, v.node),
+  'crashPrimary powerPrimary': ({ run, events, hasPrimary }, v) =>
+    hasPrimary && run.statusChanges.findLast(({ event }) => event < events - 1)?.working === v.node,
   '*Robs': (e, { leader }) =>
     isEstablishedLeader(e.was, leader) &&
     !isEstablishedLeader(e.now, leader) &&

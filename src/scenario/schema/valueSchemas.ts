@@ -176,8 +176,11 @@ export const COMMAND_TARGET_ROLES = ['leader', 'follower', 'any', 'crashed', 're
  * there is no such leader.
  */
 export const STORE_LEADER_ROLE = 'store-leader';
-/** `follower:K`, `target:COMMAND` or `target:COMMAND:K`. Group 1 is the command's ID or index. */
-export const RANKED_ROLE = /^(?:follower:[1-9]\d?|target:([\w-]{1,80})(?::[1-9]\d?)?)$/;
+/**
+ * `lock:holder`, `follower:K`, `target:COMMAND` or `target:COMMAND:K`. No node ID has a colon.
+ * Group 1 is the command's ID or index.
+ */
+export const RANKED_ROLE = /^(?:lock:holder|follower:[1-9]\d?|target:([\w-]{1,80})(?::[1-9]\d?)?)$/;
 /** Role names and prototype keys cannot be used as node IDs. */
 const RESERVED_NODE_IDS: readonly string[] = [
   ...COMMAND_TARGET_ROLES,

@@ -48,6 +48,7 @@ type CommandOf<Name extends CommandAction['do']> = Extract<CommandAction, { do: 
 const ROLES: Readonly<Record<string, string>> = {
   leader: 'the leader',
   'store-leader': 'the service’s leader',
+  'lock:holder': 'the lock holder',
   follower: 'a follower',
   any: 'a random node',
   crashed: 'the most recently crashed node',

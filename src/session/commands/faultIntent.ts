@@ -3,15 +3,20 @@
  * by role, and the engine resolves the roles in each run.
  */
 import { choosesOrder } from '../../engine/commands/commandTable';
-import { findLastNaming, findTargetLeader, listFollowers } from '../../engine/nodes/nodeRoles';
+import {
+  findLastNaming,
+  findLockHolder,
+  findTargetLeader,
+  listFollowers,
+} from '../../engine/nodes/nodeRoles';
 import type {
   Algorithm,
   Command,
   CommandAction,
   CommandTarget,
   NodeId,
-  WorldView,
 } from '../../engine/protocol';
+import { hasPrimary } from '../../measure/clusterStatus';
 import { swapNodesInCommands } from '../../scenario/editing/swapNodes';
 import type { Scenario } from '../../scenario/types';
 import { validateScenario } from '../../scenario/validation/validateScenario';
@@ -34,17 +39,18 @@ function withRest(sides: readonly (readonly CommandTarget[])[], ids: readonly No
  * A repair is meant for the target of the fault, even if that node leads.
  */
 function getNodeRole(
-  world: WorldView,
+  { world, algorithm, scenario }: RunView,
   id: NodeId,
-  initialLeader: NodeId | undefined,
   isRepair: boolean,
 ): string {
   const { candidate, paused } = world.node(id);
-  if (!candidate) return id;
-  const leader = findTargetLeader(world, initialLeader);
+  const holder = findLockHolder(algorithm, world);
+  if (!candidate && holder === undefined) return id;
+  const leader = findTargetLeader(world, scenario.initial?.leader);
   const named = findLastNaming(world, ({ nodes }) => nodes.includes(id));
   // Another run may already have replaced a paused leader.
-  if (id === leader && !paused && !(isRepair && named)) return 'leader';
+  if ((id === leader || id === holder) && !paused && !(isRepair && named))
+    return id === leader ? 'leader' : 'lock:holder';
   if (named !== null)
     return `target:${named.key}${named.nodes.length > 1 ? `:${named.nodes.indexOf(id) + 1}` : ''}`;
   const rank = listFollowers(world, leader).indexOf(id);
@@ -53,7 +59,7 @@ function getNodeRole(
 
 /** Names the action's nodes by their roles at the playhead. */
 export function recordIntent(action: CommandAction, run: RunView): Intent {
-  const { world, scenario, commands, playhead } = run;
+  const { world, commands, playhead } = run;
   // Acting in the past drops the user's later commands.
   const kept = commands.filter(
     ({ origin, outcome }) =>
@@ -64,15 +70,21 @@ export function recordIntent(action: CommandAction, run: RunView): Intent {
   const whole =
     action.do === 'partition' ? { ...action, groups: withRest(action.groups, world.ids) } : action;
   const getRole = (name: string): string =>
-    world.ids.includes(name)
-      ? getNodeRole(world, name, scenario.initial?.leader, action.do === 'join')
-      : name;
+    world.ids.includes(name) ? getNodeRole(run, name, action.do === 'join') : name;
   const [byRole] = swapNodesInCommands([whole as Command], getRole) as [Command];
   // These hold plain IDs, not targets.
   const literal = Object.entries(action).filter(([key]) =>
     ['args', 'key', 'message'].includes(key),
   );
   return { id: `action-${number}`, ...byRole, ...Object.fromEntries(literal) };
+}
+
+/** Aims an action on the crowned node of one cluster at the crowned node of another. */
+export function adaptIntent<T extends CommandAction>(intent: T, from: RunView, to: RunView): T {
+  if (hasPrimary(from) === hasPrimary(to)) return intent;
+  const [theirs, own] = hasPrimary(to) ? ['leader', 'lock:holder'] : ['lock:holder', 'leader'];
+  const rename = (name: string): string => (name === theirs ? own : name);
+  return swapNodesInCommands([intent as unknown as Command], rename)[0] as unknown as T;
 }
 
 /** A message or a held event exists in one run only. */

@@ -10,8 +10,10 @@ import type { Variables } from '../../../sdk/styles';
 import type { PresentationOptions } from '../../../sdk/types';
 import { getMajoritySize } from '../../shared/quorum';
 import { STORE_RULE } from '../../shared/storePanel';
+import { LOCK_FREE_EVENT } from '../protocol/sessions';
 import type { ClientState, Params, ReplicaState } from '../protocol/types';
 import { findLeaseDeadlines, getClientDecorations, getReplicaDecorations } from './decorations';
+import { describeLock } from './lockStatus';
 import { findBlockingLease } from './masterLease';
 import { getCaptionValues } from './rules/shared';
 import { describeStore } from './store';
@@ -50,7 +52,10 @@ const messages: NonNullable<PresentationOptions['messages']> = {
   OPEN: { label: 'Open session', initial: 'O' },
   OPENED: withCarried('session', { initial: 'OD', ...GRANT }),
   KEEPALIVE: { label: 'Still alive', initial: 'KA', color: 'quiet' },
-  KEEPALIVE_REPLY: { label: 'Extended', initial: 'KAR', ...GRANT },
+  KEEPALIVE_REPLY: ({ events }) =>
+    (events as readonly string[] | undefined)?.includes(LOCK_FREE_EVENT)
+      ? { word: 'word.KEEPALIVE_REPLY.free', initial: 'KAR', shape: 'announce', color: 'lead' }
+      : { word: 'word.KEEPALIVE_REPLY', initial: 'KAR', ...GRANT },
   WRONG_EPOCH: withCarried('epoch', { initial: 'WE', ...REFUSAL }),
   SESSION_EXPIRED: { label: 'Session expired', initial: 'SE', ...REFUSAL },
   ACQUIRE: { label: 'Request lock', initial: 'A' },
@@ -127,15 +132,15 @@ export const replicaRoles = {
   waiting: { glyph: 'waiting' },
   replica: {},
   candidate: { glyph: 'hand', does: 'mark.candidate' },
-  master: { glyph: 'crown' },
 } as const;
 
 export const presentation: PresentationOptions = {
   roles: {
     ...replicaRoles,
+    master: { glyph: 'keeps', does: 'mark.master' },
     outside: { label: 'no session' },
     client: {},
-    primary: { glyph: 'keeps', does: 'mark.primary' },
+    primary: { glyph: 'crown' },
     jeopardy: { label: 'in jeopardy', glyph: 'waiting' },
     expired: { glyph: 'waiting' },
   },
@@ -145,6 +150,14 @@ export const presentation: PresentationOptions = {
   },
   grants: ['VOTE', 'OPENED', 'LOCK', 'CONTENTS_SET'],
   messages,
+  bookkeeping: [
+    'WRITE',
+    'WRITE_ACK',
+    'KEEPALIVE',
+    'KEEPALIVE_REPLY',
+    'SET_CONTENTS',
+    'CONTENTS_SET',
+  ],
   timers: {
     backoff: { label: 'election backoff', detection: false, until: 'until.backoff' },
     promise: { label: 'promise timer', detection: true },
@@ -160,15 +173,17 @@ export const presentation: PresentationOptions = {
     grace: { label: 'grace period' },
   },
   mainActions: { release: 'primary' },
-  periods: ({ renewEveryUs, leaseUs, backoffUs }: Params) => ({
+  periods: ({ renewEveryUs, leaseUs, backoffUs, sessionLeaseUs, lockDelayUs }: Params) => ({
     routineUs: renewEveryUs,
     detectionUs: leaseUs + backoffUs[1],
+    handoverUs: sessionLeaseUs + lockDelayUs,
   }),
   attemptWord: 'badge.ballot',
   leadsBy: 'why.votes',
   heldBy: findBlockingLease,
-  mainSteps: ['PR1', 'EL1', 'VR2', 'VO3', 'CS6', 'CS7', 'CL2'],
+  mainSteps: ['PR1', 'EL1', 'VR2', 'VO3', 'CS6', 'CS7', 'LK6', 'LK7', 'CL2'],
   explainNoLeader: findRestartWait,
+  underLeader: describeLock,
   badge: (s: ReplicaState) => ({ word: 'badge.epoch', value: s.stable.database.epoch }),
   getCaptionValues,
   variables: getReplicaVariables,

@@ -14,6 +14,8 @@ export const texts: Texts = {
   'word.MASTER': 'Master',
   'word.MASTER.none': 'No master yet',
   'word.OPENED': 'Session opened',
+  'word.KEEPALIVE_REPLY': 'Extended',
+  'word.KEEPALIVE_REPLY.free': 'Lock is free',
   'word.WRONG_EPOCH': 'New epoch',
   'word.LOCK.yes': 'Lock granted',
   'word.LOCK.no': 'Lock is taken',
@@ -30,13 +32,23 @@ export const texts: Texts = {
   'mark.candidate': 'candidate (requesting votes)',
   'mark.promised': 'voted for',
   'mark.promises': 'votes',
-  'mark.leader': 'master (holds the master lease)',
-  'mark.claims': 'stale master',
+  'mark.master': 'master (holds the master lease)',
+  'mark.leader': 'primary (the client that holds the lock)',
+  'mark.claims': 'stale primary',
   'mark.wasLeader': 'was the master',
   'held.lease': 'lease',
   'awaits.promises':
     'There is no master. After a restart, {{nodes, node}} cannot vote for about {{left, duration}} more, until any earlier promises expire.',
-  'mark.primary': 'primary (the client that holds the lock)',
+  'lock.held':
+    '{{node, Node}} is the primary because it holds the lock. The master, {{master, node}}, grants the lock and extends the sessions.',
+  'lock.free':
+    'The lock is free. The master, {{master, node}}, grants it to the first client that asks.',
+  'lock.lastKeepAlive':
+    '{{node, Node}} is down, but its session still holds the lock. {{master, Node}} does not know, and will answer its last KeepAlive with one more lease.',
+  'lock.holderDown':
+    '{{node, Node}} is down and sends no more KeepAlives. It keeps the lock until its session expires, in about {{left, duration}}.',
+  'lock.delayed':
+    'Nobody gets the lock for about {{left, duration}} more. This lock-delay lets the old primary’s last requests arrive first.',
   'mark.tie': 'the client’s master',
 
   'store.rule': 'The lock holder is the primary',

@@ -33,7 +33,7 @@ export function pickDatabase(source: Database): Database {
 }
 
 /** Returns a ballot that is unique to this replica and higher than any it has seen. */
-export function computeNextBallot(s: ReplicaState, all: readonly NodeId[], self: NodeId): number {
+function computeNextBallot(s: ReplicaState, all: readonly NodeId[], self: NodeId): number {
   const highest = Math.max(s.heard, s.stable.promisedBallot);
   const rounds = Math.floor(highest / all.length) + 1;
   return rounds * all.length + all.indexOf(self);

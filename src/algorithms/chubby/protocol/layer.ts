@@ -1,5 +1,5 @@
 /** A replica's initial state, and the handler for each of its messages and timers. */
-import type { InitialState, NodeEnv } from '../../../engine/protocol';
+import type { InitialState, NodeEnv, NodeId } from '../../../engine/protocol';
 import { defineLayer } from '../../../sdk/defineLayer';
 import * as election from './election';
 import { PEER_MESSAGES, REPLIES, REQUESTS } from './messages';
@@ -34,9 +34,24 @@ const INITIAL_DURABLE_STATE: DurableState = {
   database: EMPTY_DATABASE,
 };
 
-function initialState(_env: NodeEnv<Params>): ReplicaState {
+/** The disk of a replica that voted for this master in its first ballot, and stored its epoch. */
+function createFirstEpochState(master: NodeId, all: readonly NodeId[]): DurableState {
+  const ballot = all.length + all.indexOf(master);
   return {
-    stable: { ...INITIAL_DURABLE_STATE },
+    promisedBallot: ballot,
+    acceptedMaster: master,
+    acceptedBallot: ballot,
+    version: 1,
+    database: { ...EMPTY_DATABASE, epoch: 1 },
+  };
+}
+
+/** In a cell that is already up, even a replica that is down from the start has stored the first epoch. */
+function initialState({ all, params }: NodeEnv<Params>): ReplicaState {
+  return {
+    stable: {
+      ...(params.serversReady ? createFirstEpochState(all[0]!, all) : INITIAL_DURABLE_STATE),
+    },
     role: 'replica',
     master: null,
     promiseUntil: null,
@@ -63,24 +78,23 @@ function initialState(_env: NodeEnv<Params>): ReplicaState {
   };
 }
 
-/**
- * Sets up a run that starts with a master already elected. Every replica begins as if it had voted
- * for that master in the first ballot and stored its epoch. Clients start normally.
- */
+function onStart(s: ReplicaState, ctx: ReplicaContext): void {
+  if (ctx.params.serversReady) startWithMaster(s, ctx.all[0]!, ctx);
+  else election.onStart(s, ctx);
+}
+
 function onInitialState(s: ReplicaState, { leader }: InitialState, ctx: ReplicaContext): void {
-  if (leader === null) {
-    election.onStart(s, ctx);
-    return;
-  }
+  if (leader === null) onStart(s, ctx);
+  else startWithMaster(s, leader, ctx);
+}
+
+/** Sets up a run that starts with a master already elected. Clients start normally. */
+function startWithMaster(s: ReplicaState, leader: NodeId, ctx: ReplicaContext): void {
   ctx.rule('ST4');
-  const ballot = election.computeNextBallot(s, ctx.all, leader);
+  Object.assign(s.stable, createFirstEpochState(leader, ctx.all));
+  const ballot = s.stable.promisedBallot;
   s.heard = ballot;
   s.master = leader;
-  s.stable.promisedBallot = ballot;
-  s.stable.acceptedMaster = leader;
-  s.stable.acceptedBallot = ballot;
-  s.stable.version = 1;
-  s.stable.database = { ...s.stable.database, epoch: 1 };
   election.makePromise(s, leader, ctx);
   ctx.believes(leader, ballot);
   if (leader === ctx.self) {
@@ -123,7 +137,7 @@ export const replica = defineLayer({
   messages: { ...PEER_MESSAGES, ...REQUESTS },
   sends: REPLIES,
   initialState,
-  onStart: election.onStart,
+  onStart,
   onRestart: election.onRestart,
   onInitialState,
   onMessage: {

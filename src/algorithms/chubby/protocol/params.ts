@@ -1,6 +1,7 @@
 /** Chubby's parameters. Durations are measured on each node's own clock. */
 import type { Micros, ScenarioParams, TextbookTiming } from '../../../engine/protocol';
 import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../sdk/params';
+import { SERVERS_READY } from '../../shared/serversReady';
 
 /** Limits the clients so that replicas and clients together are at most fifty nodes. */
 export const MAX_CLIENTS = 20;
@@ -65,17 +66,20 @@ export const params = {
     help: 'How long the lock stays unavailable after its holder’s session expires.',
     source: 'Chubby paper, section 2.4: chosen by the holder, at most one minute',
   },
+  serversReady: SERVERS_READY,
 } as const satisfies ParamDefinitions;
 
 const MILLION = 1_000_000;
 
 export function deriveParams(
-  { backoffUs, driftMargin, sessionLeaseUs }: ResolvedParams<typeof params>,
+  { backoffUs, clients, driftMargin, serversReady, sessionLeaseUs }: ResolvedParams<typeof params>,
   given: ScenarioParams,
 ) {
   const marginPpm = Math.round(driftMargin * MILLION);
   return {
     backoffUs: [Math.min(...backoffUs), Math.max(...backoffUs)] as const,
+    /** Without clients, the replicas' election is all there is to see. */
+    serversReady: serversReady && clients > 0,
     /** The drift margin in parts per million. */
     marginPpm,
     /**

@@ -18,7 +18,11 @@ import {
   retargetFaultsToClusterLeader,
 } from '../../../session/alignComparedClusterLeaders';
 import { createSession } from '../../../session/createSession';
-import { canApplyIntent, withRecordedIntents } from '../../../session/commands/faultIntent';
+import {
+  adaptIntent,
+  canApplyIntent,
+  withRecordedIntents,
+} from '../../../session/commands/faultIntent';
 import type { Session } from '../../../session/types';
 import { CombinedSession } from './combinedSession';
 
@@ -37,9 +41,10 @@ const withScriptOnly = (scenario: Scenario): Scenario => ({
   commands: (scenario.commands ?? []).filter((one) => !isManual(one)),
 });
 
-/** Repeats those of the user's commands that the cluster supports, `delayUs` later. */
+/** Repeats those of the user's commands in `source` that the cluster supports, `delayUs` later. */
 function addManualCommands(
   { scenario, algorithm }: ComparedCluster,
+  source: Session,
   commands: readonly Command[],
   delayUs: Micros,
 ): AdaptedScenario {
@@ -47,7 +52,8 @@ function addManualCommands(
   let leftOut = 0;
   for (const { atMs, after: _after, origin: _origin, ...intent } of commands) {
     run.seekUs(msToUs(Number(atMs)) + delayUs);
-    if (canApplyIntent(intent, run.toScenario(), algorithm)) run.act(intent);
+    if (canApplyIntent(intent, run.toScenario(), algorithm))
+      run.act(adaptIntent(intent, source, run));
     else leftOut++;
   }
   return { scenario: run.toScenario(), leftOut };
@@ -106,11 +112,12 @@ export function applySameFaultsToComparedRuns(
   const isUnchanged = setup === undefined && delayUs === 0;
   const own = isUnchanged
     ? { scenario: endless, leftOut: 0 }
-    : addManualCommands(first, manual, delayUs);
+    : addManualCommands(first, run, manual, delayUs);
   if (!isUnchanged || manual.length > 0 || untilMs !== undefined) run.open(own.scenario, algorithm);
   const copies = rest.map((other) =>
     addManualCommands(
       { ...other, scenario: retargetFaultsToClusterLeader(other, first) },
+      run,
       manual,
       delayUs,
     ),

@@ -12,7 +12,7 @@ import type {
   RunEndInfo,
   Session,
 } from '../../../session/types';
-import { canApplyIntent, recordIntent } from '../../../session/commands/faultIntent';
+import { adaptIntent, canApplyIntent, recordIntent } from '../../../session/commands/faultIntent';
 import { areBugTwins } from '../../../scenario/bugSettings';
 
 export class CombinedSession implements Session {
@@ -116,7 +116,7 @@ export class CombinedSession implements Session {
     roomUs?: Micros,
   ): readonly UserActionResult[] | null {
     const intent = this.findIntent(run, command);
-    return intent && this.runs.map((one) => one.act(intent, roomUs));
+    return intent && this.runs.map((one) => one.act(adaptIntent(intent, run, one), roomUs));
   }
 
   act(command: CommandAction, roomUs?: Micros): UserActionResult {

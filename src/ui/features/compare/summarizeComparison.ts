@@ -26,11 +26,17 @@ import { findSkippedFault } from './faultReach';
 import { RUN_COUNT, findManyRuns } from './manyRuns';
 
 function formatFault(t: TFunction, command: Command, { scenario }: RunView): string {
-  const isCutOff = command.do === 'partition' && command.groups.join('|') === 'leader|rest';
+  const isCutOff =
+    command.do === 'partition' && /^(leader|lock:holder)\|rest$/.test(command.groups.join('|'));
   const hitsLeader =
-    (command.do === 'crash' || command.do === 'pause') && String(command.node) === 'leader';
+    (command.do === 'crash' || command.do === 'pause') &&
+    /^(leader|lock:holder)$/.test(String(command.node));
   // Roles such as "the target of an earlier action" say nothing to a reader.
-  if (command.do === 'partition' && command.groups.flat().some((name) => name.includes(':')))
+  if (
+    !isCutOff &&
+    command.do === 'partition' &&
+    command.groups.flat().some((name) => name.includes(':'))
+  )
     return t('faults.partition');
   return isCutOff || hitsLeader
     ? t(`compare.fault.${command.do}`)

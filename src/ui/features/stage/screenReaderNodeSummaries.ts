@@ -35,6 +35,7 @@ function summarizeNode(run: RunView, node: NodeView, status?: ClusterStatus): No
     candidate: node.candidate,
     wiped: isDiskWiped(run, node),
     seated,
+    glyph: up ? (presentation.roles[node.role]?.glyph ?? 'plain') : 'crashed',
     belief: up ? node.belief.leader : null,
     roleWord: presentation.roles[node.role]?.word ?? '',
     badge: badge === null ? null : { word: badge.word, value: badge.value },

@@ -39,6 +39,7 @@ export type NodeSummary = Pick<
   | 'candidate'
   | 'wiped'
   | 'seated'
+  | 'glyph'
   | 'belief'
   | 'roleWord'
   | 'heldTimer'
@@ -75,13 +76,14 @@ export function describeNode(
   node: NodeSummary,
 ): string {
   if (!node.up) return t(node.wiped ? 'stage.node.wiped' : 'stage.node.down', { node: node.id });
-  const belief = node.seated
-    ? t('stage.node.seated')
-    : node.belief === null
-      ? t('stage.node.believesNone')
-      : node.belief === node.id
-        ? t('stage.node.believesSelf')
-        : t('stage.node.believes', { leader: node.belief });
+  const belief =
+    node.seated && node.candidate
+      ? t('stage.node.seated')
+      : node.belief === null
+        ? t('stage.node.believesNone')
+        : node.belief === node.id
+          ? t('stage.node.believesSelf')
+          : t('stage.node.believes', { leader: node.belief });
   const badge =
     typeof node.badge === 'object' && node.badge !== null
       ? `${words(node.badge.word)} ${node.badge.value}`
@@ -92,7 +94,7 @@ export function describeNode(
     role: node.roleWord === '' ? t('stage.node.starting') : words(node.roleWord),
     badge: badge === '' ? '' : t('stage.node.badge', { badge }),
     // A service's servers and a workload's actors take no part in the election.
-    belief: node.candidate || node.belief !== null ? `, ${belief}` : '',
+    belief: node.glyph !== 'keeps' && (node.candidate || node.belief !== null) ? `, ${belief}` : '',
     state: [
       node.votes === null ? '' : describeVotes(t, words, node.votes),
       node.writing ? t('stage.node.writing') : '',

@@ -14,7 +14,7 @@ import type { QuickAction } from '../player/quickNodeActions';
 import {
   hasCutLinksOrBlockedMessages,
   getQuickAction,
-  findCurrentLeader,
+  findActionTarget,
 } from '../player/quickNodeActions';
 import { startKeyboardNodeMove } from './keyboardNodeMove';
 import type { RunStores } from '../stores/createRunStores';
@@ -47,7 +47,7 @@ export function toggleNodeFault(
     node === null && second === 'restart' ? [first] : [first, second];
   const action = choices.map(getQuickAction).find((one) => one.appliesTo(session, node));
   if (action !== undefined) controls.intervene(action, node);
-  else if (node === null && findCurrentLeader(session.world) === null) notifyNoLeader();
+  else if (node === null && findActionTarget(session) === null) notifyNoLeader();
 }
 
 function notifyNoLeader(): void {
@@ -59,7 +59,7 @@ function notifyNoLeader(): void {
  * neither.
  */
 function getTargetNode({ session, stores }: App): NodeId | null {
-  const node = stores.selection.getState().node ?? findCurrentLeader(session.world);
+  const node = stores.selection.getState().node ?? findActionTarget(session);
   if (node === null) notifyNoLeader();
   return node;
 }

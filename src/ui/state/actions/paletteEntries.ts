@@ -6,7 +6,7 @@ import type { NodeId, WorldView } from '../../../engine/protocol';
 import { hasEdge } from '../../../lib/graphs/graphSearch';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import { findCurrentLeader } from '../player/quickNodeActions';
+import { findActionTarget } from '../player/quickNodeActions';
 import type { AnyMenuAction, MenuActionChoice, ManualNodePositions } from './menuActionTypes';
 import { getAvailableActions } from './clusterActions';
 import { parsePaletteQueryNumbers } from './nodeActions';
@@ -76,7 +76,7 @@ export function buildPaletteActionEntries(
   const { ids } = run.world;
   const { named, asked } = parsePaletteQuery(query, ids);
   const subjects: readonly ActionTarget[] = [
-    ...getRoleTargets('leader', findCurrentLeader(run.world)),
+    ...getRoleTargets('leader', findActionTarget(run)),
     // The leader among the replicas of the coordination service.
     ...getRoleTargets('store-leader', run.algorithm.storeLeader?.(run.world) ?? null),
     ...ids.map((node): ActionTarget => ({ of: 'node', node })),

@@ -3,7 +3,7 @@ import type { NodeId } from '../../../engine/protocol';
 import { findDistances } from '../../../lib/graphs/graphSearch';
 import { listServers } from '../../../measure/clusterStatus';
 import type { RunView } from '../../../session/types';
-import { findCurrentLeader } from './quickNodeActions';
+import { findActionTarget, findCurrentLeader } from './quickNodeActions';
 
 /**
  * Returns the leader (or a running node, if there is none) and as many of its neighbors in the
@@ -17,9 +17,13 @@ export function chooseNodesToPartitionOff(run: RunView): readonly NodeId[] {
   const { candidates, topology } = world;
   const { chain, ring } = algorithm.presentation;
   const isRunning = (id: NodeId): boolean => world.node(id).up && !world.node(id).paused;
-  const first = findCurrentLeader(world) ?? candidates.find(isRunning) ?? candidates[0];
+  const first =
+    findActionTarget(run) ??
+    findCurrentLeader(world) ??
+    candidates.find(isRunning) ??
+    candidates[0];
   if (first === undefined) return [];
-  if (listServers(run).length > 0) return [first];
+  if (listServers(run).length > 0 || !candidates.includes(first)) return [first];
 
   const order = (chain ?? ring?.order)?.(world) ?? candidates;
   const nearest = topology && findDistances(first, (id) => topology.neighbors.get(id) ?? []);

@@ -4,9 +4,11 @@
  */
 import type { LucideIcon } from 'lucide-react';
 import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } from 'lucide-react';
-import type { CommandAction, NodeId, WorldView } from '../../../engine/protocol';
+import type { CommandAction, CommandTarget, NodeId, WorldView } from '../../../engine/protocol';
 import { canCutLink } from '../../../drawing/network/partitionStroke';
 import { getCurrentNetworkSettings } from '../../../drawing/network/currentNetworkSettings';
+import { findLockHolder } from '../../../engine/nodes/nodeRoles';
+import { hasPrimary } from '../../../measure/clusterStatus';
 import type { RunView } from '../../../session/types';
 
 export interface QuickAction {
@@ -53,6 +55,15 @@ export function findCurrentLeader(world: WorldView): NodeId | null {
   return best;
 }
 
+/** Returns the node that the page's actions call the leader: a lock's holder, if the run has a lock. */
+export function findActionTarget({ algorithm, world }: RunView): NodeId | null {
+  const holder = findLockHolder(algorithm, world);
+  return holder === undefined ? findCurrentLeader(world) : holder;
+}
+
+const getTarget = (run: RunView, node: NodeId | null): CommandTarget =>
+  node ?? (hasPrimary(run) ? 'lock:holder' : 'leader');
+
 /** True if the algorithm's electable nodes handle client requests. */
 export function acceptsClientRequests(run: RunView): boolean {
   const kind = run.algorithm.kinds[run.algorithm.candidates];
@@ -60,9 +71,9 @@ export function acceptsClientRequests(run: RunView): boolean {
 }
 
 const isUp = (run: RunView, node: NodeId | null): boolean =>
-  node === null ? findCurrentLeader(run.world) !== null : run.world.node(node).up;
+  node === null ? findActionTarget(run) !== null : run.world.node(node).up;
 const isPaused = (run: RunView, node: NodeId | null): boolean => {
-  const id = node ?? findCurrentLeader(run.world);
+  const id = node ?? findActionTarget(run);
   return id !== null && run.world.node(id).up && run.world.node(id).paused;
 };
 
@@ -73,7 +84,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
     pageAction: 'crash',
     icon: PowerOff,
     appliesTo: isUp,
-    createCommand: (_run, node) => ({ do: 'crash', node: node ?? 'leader' }),
+    createCommand: (run, node) => ({ do: 'crash', node: getTarget(run, node) }),
   },
   {
     id: 'restart',
@@ -92,7 +103,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
     pageAction: 'pause',
     icon: CirclePause,
     appliesTo: (run, node) => isUp(run, node) && !isPaused(run, node),
-    createCommand: (_run, node) => ({ do: 'pause', node: node ?? 'leader' }),
+    createCommand: (run, node) => ({ do: 'pause', node: getTarget(run, node) }),
   },
   {
     id: 'resume',
@@ -100,7 +111,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
     pageAction: 'pause',
     icon: CirclePlay,
     appliesTo: isPaused,
-    createCommand: (_run, node) => ({ do: 'resume', node: node ?? 'leader' }),
+    createCommand: (run, node) => ({ do: 'resume', node: getTarget(run, node) }),
   },
   {
     id: 'timeout',
@@ -108,18 +119,19 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
     pageAction: 'timeout',
     icon: TimerReset,
     appliesTo: (run, node) => node !== null && isUp(run, node) && !isPaused(run, node),
-    createCommand: (_run, node) => ({ do: 'timeout', node: node ?? 'leader' }),
+    createCommand: (run, node) => ({ do: 'timeout', node: getTarget(run, node) }),
   },
   {
     id: 'cutOff',
     labelKey: 'do.cutOff',
     pageAction: 'partition',
     icon: Scissors,
-    appliesTo: ({ world }, node) => {
-      const id = node ?? findCurrentLeader(world);
+    appliesTo: (run, node) => {
+      const { world } = run;
+      const id = node ?? findActionTarget(run);
       return id !== null && world.candidates.some((other) => canCutLink(world, id, other));
     },
-    createCommand: (_run, node) => ({ do: 'partition', groups: [[node ?? 'leader'], ['rest']] }),
+    createCommand: (run, node) => ({ do: 'partition', groups: [[getTarget(run, node)], ['rest']] }),
   },
   {
     id: 'request',

@@ -45,6 +45,13 @@ it.each([
   expect(sentences.filter(({ phrase }) => phrase.key === 'narration:heldDown')).toHaveLength(1);
 });
 
+it('tells how Chubby’s lock changes hands, without waiting for a minute', async () => {
+  const { session, play } = await startPlayback({ algorithm: 'chubby' });
+  session.seekUs(20e6);
+  session.act({ do: 'crash', node: 'lock:holder' });
+  expect(play(25)).toBe('LK6 LK7 CL2');
+});
+
 it('tells a handover that comes after thousands of heartbeats', { tags: ['full'] }, async () => {
   const { session, play } = await startPlayback({ algorithm: 'etcd', params: { replicas: 3 } });
   session.seekUs(20e6);

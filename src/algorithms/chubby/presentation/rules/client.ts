@@ -2,6 +2,7 @@
 import { toMs } from '../../../../lib/milliseconds';
 import type { RuleCaptionContext, RuleTable } from '../../../../sdk/ruleTable';
 import { computeRedirectBackoff } from '../../protocol/client';
+import { LOCK_FREE_EVENT } from '../../protocol/sessions';
 import type { ClientState, Params } from '../../protocol/types';
 import { FAILOVER_SOURCE, LOCK_SOURCE, SESSION_SOURCE } from './shared';
 
@@ -97,8 +98,22 @@ export const clientRules: RuleTable = {
       'lease := tSend + (held + leaseLen) x (1 - margin)',
       'send the next KEEPALIVE immediately, acknowledging the events',
     ],
-    row: 'get[s|] a longer session',
-    caption: '{{node, Node}}’s session has been extended. It immediately sends the next KeepAlive.',
+    row: {
+      free: 'ask[s|] for the free lock',
+      retry: 'ask[s|] for the lock again',
+      other: 'get[s|] a longer session',
+    },
+    caption: {
+      by: 'request',
+      free: '{{node, Node}} learns that the lock is free, and sends ACQUIRE.',
+      retry:
+        '{{node, Node}}’s session has been extended. It sends the next KeepAlive, and tries ACQUIRE again.',
+      other: '{{node, Node}}’s session has been extended. It immediately sends the next KeepAlive.',
+    },
+    getValues: ({ step, after }: ClientStep) => {
+      const asks = step.effects.some((one) => one.do === 'send' && one.message.type === 'ACQUIRE');
+      return { request: !asks ? 'other' : after.acks.includes(LOCK_FREE_EVENT) ? 'free' : 'retry' };
+    },
   },
   CS6: {
     group: 'When the local lease expires',

@@ -232,17 +232,21 @@ export const masterRules: RuleTable = {
     source: LOCK_SOURCE,
     if: 'holder = session',
     lines: ['if the session held the lock: do not grant it for lockDelayMs'],
-    row: 'start[s|] a lock-delay',
+    row: 'take[s|] the lock back: lock-delay',
+    priority: 1,
     caption:
-      'The holder’s session expired before it released the lock. A lock-delay keeps the lock unavailable for {{delayMs, duration}}.',
+      'Without KeepAlives, {{client, node}}’s session expires. {{node, Node}} takes the lock back and starts a lock-delay of {{delayMs, duration}}.',
+    getValues: ({ before: { leases, stable } }: ReplicaStep) => ({
+      client: leases.find(({ session }) => session === stable.database.holder)?.client ?? '',
+    }),
   },
   LK7: {
     group: 'When the lock-delay ends',
     source: LOCK_SOURCE,
     if: 'now >= freeAt',
     lines: ['notify all sessions that the lock is free'],
+    priority: 1,
     row: 'end[s|] the lock-delay',
-    caption:
-      'The lock-delay has ended, so {{node, node}} notifies the clients that the lock is available.',
+    caption: 'The lock-delay has ended, so {{node, node}} tells the clients that the lock is free.',
   },
 };

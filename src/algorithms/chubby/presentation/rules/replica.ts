@@ -65,7 +65,7 @@ export const replicaRules: RuleTable = {
   ST4: {
     group: 'On replica start',
     source: CELL_SOURCE,
-    do: 'if the scenario names a master: start with a promise to it',
+    do: 'if the run starts with a master: start with a promise to it',
     row: 'start[s|] with {{master, node}} as master',
     caption: '{{node, Node}} starts with {{master, node}} as the master.',
     getValues: readMaster,

@@ -72,7 +72,7 @@ const {
 
 export const voting: SpecialCaseDefinition = {
   when: { clients: 0 },
-  unusedParams: ['sessionLeaseMs', 'graceMs', 'lockDelayMs'],
+  unusedParams: ['sessionLeaseMs', 'graceMs', 'lockDelayMs', 'serversReady'],
   description:
     'Each replica votes for at most one candidate. A majority makes it the master for one lease, which it renews by winning a majority again.',
   about: votingAbout,
@@ -81,7 +81,7 @@ export const voting: SpecialCaseDefinition = {
   presentation: {
     ...shared,
     layout: 'circle',
-    roles: replicaRoles,
+    roles: { ...replicaRoles, master: { glyph: 'crown' } },
     messages: {
       ...shared.messages,
       RENEW: (message) => {
@@ -124,6 +124,13 @@ export const voting: SpecialCaseDefinition = {
     decorations: getVotingDecorations,
     hasCountdowns: true,
     card: leaseCard,
-    texts: { ...shared.texts, ...texts, ...stateTexts, ...roundTexts },
+    texts: {
+      ...shared.texts,
+      'mark.leader': 'master (holds the master lease)',
+      'mark.claims': 'stale master',
+      ...texts,
+      ...stateTexts,
+      ...roundTexts,
+    },
   },
 };

@@ -2,6 +2,8 @@
  * Checks the lock service's captions by their keys and values, against ballots, leases, sessions and
  * messages. A key that the vote without clients shares must pass the checks of both.
  */
+import type { WorldView } from '../../../../engine/protocol';
+import type { PhraseChecks } from '../../../../narration/testing/captionClaimHelpers';
 import { mergePhraseChecks } from '../../../../narration/testing/captionClaimHelpers';
 import { createStepPhraseChecks, toUs } from '../../../shared/testing/createStepClaims';
 import type { ClientState, Params, ReplicaState } from '../../protocol/types';
@@ -50,8 +52,18 @@ const replicaChecks = createStepPhraseChecks<ReplicaState>({
   LK3: ({ after: { stable }, message: { generation } }) =>
     stable.database.writtenBy === generation && stable.database.generation === generation,
   LK5: ({ after }) => after.stable.database.holder === null,
-  LK6: ({ before, after, nowUs }, { delayMs }) =>
-    before.stable.database.holder !== null && after.freeAt === nowUs + toUs(delayMs),
+  LK6: (
+    {
+      before: {
+        stable: { database },
+      },
+      after,
+      nowUs,
+    },
+    { client, delayMs },
+  ) =>
+    database.sessions.some((one) => one.session === database.holder && one.client === client) &&
+    after.freeAt === nowUs + toUs(delayMs),
   LK7: ({ before, nowUs }) => nowUs >= (before.freeAt ?? Infinity),
   'quiet.word.RENEW_ACK': ({ message }) => message['type'] === 'RENEW_ACK',
   'quiet.word.VOTE.yes': ({ message }) => message['granted'] === true,
@@ -66,7 +78,9 @@ const clientChecks = createStepPhraseChecks<ClientState, Params>({
   CS3: ({ message, after, context, size }, { to }) =>
     message['master'] === null && context.ids[after.asked % size] === to,
   CS4: ({ after, countRecipients }) => after.session !== null && countRecipients('ACQUIRE') === 1,
-  CS5: ({ message, countRecipients }) =>
+  'CS5.free CS5.retry': ({ countRecipients }) => countRecipients('ACQUIRE') === 1,
+  'CS5.free': ({ message }) => String(message['events']).includes('lockFree'),
+  'CS5.*': ({ message, countRecipients }) =>
     message['type'] === 'KEEPALIVE_REPLY' && countRecipients('KEEPALIVE') === 1,
   CS6: ({ before, nowUs }) => nowUs >= (before.leaseEnd ?? Infinity),
   'CS6 CS8': ({ params }, { graceMs }) => params.graceUs === toUs(graceMs),
@@ -87,4 +101,36 @@ const clientChecks = createStepPhraseChecks<ClientState, Params>({
   'quiet.word.LOCK.no': ({ message }) => message['generation'] === null,
 });
 
-export const phraseChecks = mergePhraseChecks(votingChecks, replicaChecks, clientChecks);
+const readReplicas = (world: WorldView): readonly ReplicaState[] =>
+  world.candidates.map((id) => world.node(id).state as ReplicaState);
+
+const lockChecks: PhraseChecks = {
+  'lock.held': ({ node, master }, world) => {
+    const { holds, session, status } = world.node(String(node)).state as ClientState;
+    const { role, stable } = world.node(String(master)).state as ReplicaState;
+    return (
+      holds !== null && status === 'safe' && role === 'master' && stable.database.holder === session
+    );
+  },
+  'lock.free': ({ master }, world) => {
+    const { stable, freeAt } = world.node(String(master)).state as ReplicaState;
+    return stable.database.holder === null && freeAt === null;
+  },
+  'lock.lastKeepAlive': ({ node }, world) =>
+    !world.node(String(node)).up &&
+    readReplicas(world).some(({ leases }) =>
+      leases.some(({ client, kept }) => client === node && kept !== null),
+    ),
+  'lock.holderDown': ({ node }, world) =>
+    !world.node(String(node)).up &&
+    readReplicas(world).some(({ leases }) => leases.some(({ client }) => client === node)),
+  'lock.delayed': (_values, world) =>
+    readReplicas(world).some(({ role, stable }) => role === 'master' && stable.database.delayed),
+};
+
+export const phraseChecks = mergePhraseChecks(
+  votingChecks,
+  replicaChecks,
+  clientChecks,
+  lockChecks,
+);

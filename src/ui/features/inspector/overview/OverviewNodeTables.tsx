@@ -16,7 +16,7 @@ import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { getAlgorithmI18nNamespace } from '../../../../i18n/initTranslations';
 import { createAlgorithmTranslator } from '../../../lib/labels/nodeDescriptionsAndLabels';
 import { getStatus } from '../../../../measure/measureAtPlayhead';
-import { isShownAsLeader } from '../../../../drawing/nodes/buildNodeMarks';
+import { claimsCrown, isShownAsLeader } from '../../../../drawing/nodes/buildNodeMarks';
 import type { NodeTable } from './buildOverviewNodeTables';
 import { buildNodeTables } from './buildOverviewNodeTables';
 import '../../../components/table.css';
@@ -73,20 +73,21 @@ function NodeGrid(props: { readonly table: NodeTable; readonly isOnlyKind: boole
     ...(hasLeader ? [t('overview.follows')] : []),
   ];
   const isLeader = (id: NodeId): boolean => isShownAsLeader(session, id);
+  const { stale } = getStatus(session);
   const isStale = (id: NodeId): boolean =>
-    session.world.node(id).candidate && getStatus(session).stale.includes(id);
+    claimsCrown(session, session.world.node(id)) && stale.includes(id);
   // In an exercise, "starting" would read as "starts the election".
   const describeBeforeStart = (id: NodeId): string => {
     if (!hasRounds(session)) return t('stage.node.starting');
     const isInitiator = listStarters(session.scenario).includes(id);
     return t(isInitiator ? 'exerciseAnswer.initiator' : 'exerciseAnswer.idle');
   };
-  const describeRole = ({ id, up, paused, role }: NodeView): string => {
+  const describeRole = ({ id, up, paused, role, candidate }: NodeView): string => {
     if (!up) return t('overview.crashed');
     const key = roles[role]?.word;
     const name = key === undefined ? describeBeforeStart(id) : translate(key);
     if (paused) return t('overview.paused', { role: name });
-    return isStale(id) ? t('overview.staleRole', { role: name }) : name;
+    return candidate && stale.includes(id) ? t('overview.staleRole', { role: name }) : name;
   };
   const select = (id: NodeId): void => {
     toggleNodeSelection(stores, id);
