@@ -65,13 +65,16 @@ export function findAgreedLeader(
 ): NodeId | null {
   const { view } = kernel;
   const live = core.filter((id) => view.node(id).up);
-  const { leader } = view.node(live[0] ?? core[0] ?? '').belief;
+  const informed = kernel.spec.algorithm.onlyLeaderKnows?.(view.params)
+    ? live.filter((id) => view.node(id).belief.leader !== null)
+    : live;
+  const { leader } = view.node(informed[0] ?? core[0] ?? '').belief;
   if (leader === null || live.length < core.length - maxDown) return null;
   // A workload may have restarted a node that the trial left down, and that node is then allowed to
   // lead.
   const isRestartedLeader = kernel.spec.algorithm.workload !== undefined && view.node(leader).up;
   if (!live.includes(leader) && !isRestartedLeader) return null;
-  const agrees = live.every((id) => view.node(id).belief.leader === leader);
+  const agrees = informed.every((id) => view.node(id).belief.leader === leader);
   return agrees && view.leaderships.some((leadership) => leadership.node === leader)
     ? leader
     : null;

@@ -59,6 +59,7 @@ const ENGINE_OPTIONS = [
   'ranksNodes',
   'highestIdWins',
   'storeLeader',
+  'onlyLeaderKnows',
   'holdsLease',
   'listLockClaims',
   'matchDetection',

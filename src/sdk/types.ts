@@ -105,6 +105,7 @@ export type EngineOptions = Partial<
     | 'ranksNodes'
     | 'highestIdWins'
     | 'storeLeader'
+    | 'onlyLeaderKnows'
     | 'holdsLease'
     | 'listLockClaims'
     | 'matchDetection'

@@ -94,7 +94,7 @@ export function readOverviewClaims({ overview }: PageSnapshot): readonly UiClaim
   if (overview === null) return [];
   // The notes about a leader's support are not checked.
   const notes = overview.notes.filter(
-    (note) => !/^(Recognized by|Master:)|claims leadership$/.test(note),
+    (note) => !/^(Recognized by|Master:|No other candidate)|claims leadership$/.test(note),
   );
   return [readStatusClaim('overview', [overview.leader, ...notes])];
 }

@@ -9,6 +9,7 @@ import { sliceList } from '../../lib/collections/persistentList';
 import { embedAlgorithm } from '../shared/embedAlgorithm';
 import type { EmbeddedAlgorithm } from '../shared/embedAlgorithm';
 import { algorithm } from './index';
+import { applyInitialState } from './protocol/initialState';
 import { layer } from './protocol/layer';
 import { proposeTransactions } from './protocol/normalOperation';
 import type { Context, Role, State } from './protocol/types';
@@ -61,11 +62,21 @@ function onRead(s: State, { from }: InterLayerCall): Json {
 
 /** The host handles requests, and scenarios cannot set the initial state of its servers. */
 const { onRequest: _request, onInitialState: _state, checkInitialTerms: _terms, ...base } = layer;
-/** ST2 applies an initial state. RQ2 rejects a request, but the host proposes only on the leader. */
-const UNUSED_RULES = ['ST2', 'RQ2'];
+/** RQ2 rejects a request, but the host proposes only on the leader. */
+const UNUSED_RULES = ['RQ2'];
+
+/** The host's parameter that starts the run after the first election, which the highest ID wins. */
+const isReady = (params: object): boolean =>
+  'serversReady' in params && params.serversReady === true;
 
 const embeddedLayer: ProtocolLayer = {
   ...base,
+  init: (env) => {
+    const s = base.init(env) as State;
+    // Even a server that is down from the start has taken part in the first epoch.
+    if (isReady(env.params)) s.stable.acceptedEpoch = s.stable.currentEpoch = 1;
+    return s;
+  },
   on: mapValues(
     base.on,
     (handle): ProtocolLayer['on'][string] =>
@@ -79,8 +90,10 @@ const embeddedLayer: ProtocolLayer = {
         runWithUpcalls(s as State, ctx, () => handle(s, ctx, key)),
   ),
   calls: {
-    start: (s, _call, ctx) => {
-      base.onStart(s, ctx);
+    start: (s: State, _call, ctx: Context) => {
+      const initial = { leader: ctx.all.at(-1)!, logs: {} };
+      if (isReady(ctx.params)) runWithUpcalls(s, ctx, () => applyInitialState(s, initial, ctx));
+      else base.onStart(s, ctx);
       return null;
     },
     restart: (s, _call, ctx) => {

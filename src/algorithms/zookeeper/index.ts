@@ -12,6 +12,7 @@ import { findEnsembleLeader, findLowestZnodeOwner } from './protocol/effectiveLe
 import { client, fle, server } from './protocol/layers';
 import { electionMessages } from './protocol/messages';
 import { deriveParams, listServers, params } from './protocol/params';
+import type { Params } from './protocol/types';
 
 const isEnsemble = (given: ScenarioParams): boolean => listServers(given).length > 1;
 
@@ -19,11 +20,12 @@ export const algorithm = defineAlgorithm({
   id: 'zookeeper',
   version: 3,
   description:
-    'Each candidate creates a sequential znode and watches its predecessor. The znode with the lowest sequence number wins. Based on ZooKeeper 3.9.3 and later.',
+    'Each candidate creates a sequential znode and watches its predecessor. The znode with the lowest sequence number wins. HDFS relies on ZooKeeper to choose its active NameNode. Based on ZooKeeper 3.9.3 and later.',
   about,
   leadershipRule: 'granted',
   authority: findLowestZnodeOwner,
   storeLeader: findEnsembleLeader,
+  onlyLeaderKnows: ({ watchOnly }: Params) => watchOnly,
   matchDetection: ({ silenceMs }) => ({ sessionTimeoutMs: silenceMs, tickMs: silenceMs / 6 }),
   variants: { successor: {}, herd: {} },
   params,

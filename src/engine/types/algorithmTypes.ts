@@ -272,6 +272,8 @@ export interface Algorithm {
    * Commands use it for the `store-leader` target. Omitted if the algorithm uses no such service.
    */
   readonly storeLeader?: (world: WorldView) => NodeId | null;
+  /** True if, with these resolved parameters, the other candidates are never told who leads. */
+  onlyLeaderKnows?(params: object): boolean;
   /** For a leader with a lease: true if the lease is valid by the node's own clock, so that it may act. */
   readonly holdsLease?: (world: WorldView, node: NodeId) => boolean;
   /**

@@ -66,6 +66,7 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
     algorithm: 'zookeeper',
     workload: 'payments',
     seed: 113465470,
+    isPinned: true,
     was: 'Z5 found two znodes of one session',
   },
 ];

@@ -13,6 +13,7 @@ export const detailsPanelTexts = {
   'overview.safe': 'No safety violation so far',
   'overview.stalled': 'An election stalled: see {{id}} in Checks',
   'overview.unsafe': 'Safety violated: see {{id}} in Checks',
+  'overview.untold': 'No other candidate is told',
   'overview.master': 'Master: {{node}}',
   'overview.unconfirmed': '{{node}} claims leadership',
   'overview.hadConflict': 'There have been two active leaders',

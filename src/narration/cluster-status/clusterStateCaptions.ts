@@ -75,7 +75,7 @@ function describeWorkingLeader(
       clients: formatNameList(conflicting),
     });
   if (working === null) return createNarrationPhrase('stateNoPrimary', { node });
-  if (run.world.candidates.length === 1) {
+  if (run.world.candidates.length === 1 || run.algorithm.onlyLeaderKnows?.(run.params)) {
     const { leadsBy } = run.algorithm.presentation;
     return leadsBy
       ? createNarrationPhrase('leadsBy', { node, why: markAsTranslationKey(leadsBy) })

@@ -74,6 +74,8 @@ const OPENINGS: { readonly [id: string]: AlgorithmSetup['params'] } = {
   echo: { initiators: 'first' },
   tree: { initiators: 'first' },
   // Coordination services.
+  zookeeper: { serversReady: true, watchOnly: true },
+  chubby: { serversReady: true },
 };
 
 /** Returns what choosing the entry writes into a scenario with realistic timing. */

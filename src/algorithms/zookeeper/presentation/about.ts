@@ -9,7 +9,7 @@ export const about: About = {
     'Avoiding split brain requires that clocks run at about the same rate and that no process pauses. The clocks do not need to be synchronized.',
   ],
   differences: [
-    'Instead of pinging, a waiting candidate reads the queue three times per session timeout, so that the simulator can show which leader it follows. A real application would read the queue only when needed.',
+    'Unless “Wait without polling” is on, a waiting candidate reads the queue three times per session timeout instead of pinging. That is how every candidate learns who leads. The recipe itself does not poll, because watches exist to avoid that.',
     'The ensemble uses ZooKeeper Fast Leader Election to elect its leader and a simple primary-backup broadcast to replicate transactions. A server accepts a reconnecting client only after applying every transaction that the ensemble leader had already proposed.',
     'After reconnecting, a candidate reads the queue again, whereas the real client would re-register its watch. If a request gets no reply within two thirds of the session timeout, the client closes the connection.',
     'Timeouts are one tenth of ZooKeeper’s usual values. Transactions are numbered consecutively across epochs, whereas ZooKeeper stores the epoch in the upper 32 bits of the zxid.',

@@ -143,12 +143,12 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
   LI2: {
     ...onIdle,
     source: 'added for this simulation',
-    if: 'waiting in the queue with no request pending',
+    if: 'watchOnly is off, and waiting in the queue with no request pending',
     do: 'send GetChildren to poll for the leader',
     priority: -1,
     row: 'ask[s|] who leads',
     caption:
-      '{{node, Node}} sends GetChildren to {{server, node}} to see who is first in the queue. This also keeps its session alive.',
+      '{{node, Node}} polls {{server, node}} with GetChildren. In this run, that is how every candidate learns who leads.',
     getValues: ({ step }) => ({ server: findMessageRecipient(step, 'GetChildren') }),
   },
   CC7: {

@@ -4,6 +4,7 @@ import type {
   LayerState,
   NodeDecoration,
   NodeId,
+  TranslatablePhrase,
   WorldView,
 } from '../../../engine/protocol';
 import { formatZnode } from '../../../lib/formatZnode';
@@ -71,6 +72,13 @@ function findBlockingSession(world: WorldView): BlockingLease | null {
   // The first znode's owner is still connected, so it will soon learn that it is the leader.
   if (ownsSession && link === 'connected') return null;
   return { what: 'held.session', of, isOld: up && !ownsSession, until };
+}
+
+/** Polling is no part of the recipe, so a run that polls says why it does. */
+function describePolling(world: WorldView, node: NodeId): TranslatablePhrase | null {
+  const isPolling = (id: NodeId): boolean => world.node(id).up && world.node(id).role === 'queued';
+  if ((world.params as Params).watchOnly || !world.candidates.some(isPolling)) return null;
+  return { key: 'state.polling', values: { node } };
 }
 
 function getDecorations(
@@ -174,9 +182,10 @@ export const presentation: PresentationOptions = {
   attemptWord: 'attempt.transaction',
   leadsBy: 'why.smallest',
   heldBy: findBlockingSession,
+  underLeader: describePolling,
   mainSteps: ['EX1', 'EL4', 'EL1'],
   variables: showZnodes(getClientVariables),
-  keyVariables: ['zxid'],
+  keyVariables: ['watching', 'zxid'],
   summaryVariables: ['node', 'watching', 'zxid'],
   decorations: getDecorations,
   store: describeStore,

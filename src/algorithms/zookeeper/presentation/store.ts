@@ -100,12 +100,21 @@ function describeBelief(s: ClientState, world: WorldView, node: NodeId): NodeBel
     return { note: { key: s.session === null ? 'belief.connects' : 'belief.reconnects' } };
   if (s.node === null) return { note: { key: 'belief.creates' } };
   if (s.asked.includes('delete')) return { note: { key: 'belief.resigns' } };
-  return describeQueuedBelief(
-    tree.nodes.findIndex((one) => one.node === s.node),
-    s.watching === null
-      ? { key: s.target === null ? 'belief.reads' : 'belief.setsWatch' }
-      : { key: 'belief.watches', values: { znode: formatZnode(s.watching) } },
-  );
+  const place = tree.nodes.findIndex((one) => one.node === s.node);
+  return describeQueuedBelief(place, describeWatch(s, tree, world.params as Params));
+}
+
+/** A candidate that follows no leader names the candidate that it watches. */
+function describeWatch(
+  { watching, target }: ClientState,
+  tree: DataTree,
+  { watchOnly }: Params,
+): NodeBelief['note'] {
+  if (watching === null) return { key: target === null ? 'belief.reads' : 'belief.setsWatch' };
+  const owner = watchOnly ? findZnode(tree, watching)?.owner : undefined;
+  return owner === undefined
+    ? { key: 'belief.watches', values: { znode: formatZnode(watching) } }
+    : { key: 'belief.watchesOwner', values: { owner } };
 }
 
 export function getClientDecorations(

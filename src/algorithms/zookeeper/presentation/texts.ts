@@ -17,6 +17,10 @@ export const texts: Texts = {
   'row.quiet.wait.touch': '[has|have] nothing to report',
   'quiet.wait.touch': '{{node, Node}} has no session activity to report to the ensemble leader.',
 
+  'state.polling':
+    '{{node, Node}} is the leader because it is first in the queue. The others learn who leads by polling the queue.',
+
+  'column.watching': 'Watches',
   'attempt.transaction': 'transaction',
   'mark.leader': 'leader (first in the queue)',
   'mark.claims': 'stale leader (no longer first in the queue)',
@@ -35,6 +39,7 @@ export const texts: Texts = {
   'belief.reads': 'reads the queue',
   'belief.setsWatch': 'sets a watch',
   'belief.watches': 'watches {{znode}}',
+  'belief.watchesOwner': 'watches {{owner}}',
   'belief.renews': 'renews its session',
   'belief.resigns': 'deletes its znode',
 

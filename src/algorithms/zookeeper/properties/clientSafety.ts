@@ -1,7 +1,7 @@
 /**
  * Candidate properties: a leader has read that it is first in the queue (Z2), steps down when it
  * cannot be sure (Z3), and is the only candidate that believes it leads, as long as the timing
- * assumptions hold (Z8).
+ * assumptions hold (Z8). With `watchOnly`, the others do not poll (Z9).
  */
 import type { NodeId, Step, WorldView } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
@@ -35,6 +35,27 @@ export const readsQueueBeforeLeading = defineProperty({
     const begins = becomesLeader(step) || (after.leads && !before.leads);
     if (!begins || didReadOwnZnodeFirst(step, node)) return true;
     return `${formatNode(node)} became the leader without reading that its znode is first in the queue`;
+  },
+});
+
+/** The replies after which the recipe reads the queue. */
+const REASONS_TO_READ = ['CreateReply', 'ConnectReply', 'ExistsReply', 'NodeDeleted'];
+
+export const waitsWithoutPolling = defineProperty({
+  id: 'Z9',
+  isInternal: true,
+  claim:
+    'A waiting candidate reads the queue only after it joins or reconnects, or when the znode ahead is gone. It follows no leader.',
+  source: 'ZooKeeper recipes, Leader Election',
+  holds(step) {
+    const node = getClientTransition(step)?.node;
+    if (node === undefined) return true;
+    const { effects, message } = step;
+    if (effects.some((one) => one.do === 'believes' && (one.leader ?? node) !== node))
+      return `${formatNode(node)} follows a leader, although it would miss a change`;
+    const reads = effects.some((one) => one.do === 'send' && one.message.type === 'GetChildren');
+    const hasReason = REASONS_TO_READ.includes(message?.type ?? '') && message?.['exists'] !== true;
+    return !reads || hasReason || `${formatNode(node)} polled the queue`;
   },
 });
 

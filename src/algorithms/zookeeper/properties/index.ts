@@ -8,7 +8,12 @@ import { adaptPropertiesToEmbeddedLayer } from '../../../properties/embeddedLaye
 import { properties as fleProperties } from '../../zookeeper-fle/properties';
 import type { State as FleState } from '../../zookeeper-fle/protocol/types';
 import type { Params } from '../protocol/types';
-import { noSplitBrain, readsQueueBeforeLeading, stepsDownOnSessionLoss } from './clientSafety';
+import {
+  noSplitBrain,
+  readsQueueBeforeLeading,
+  stepsDownOnSessionLoss,
+  waitsWithoutPolling,
+} from './clientSafety';
 import { eventualLeader } from './liveness';
 import {
   fencingTokensIncrease,
@@ -48,6 +53,7 @@ export const properties = [
   fencingTokensIncrease,
   eventualLeader,
   noSplitBrain,
+  checkPropertyOnlyIf(({ params }) => (params as Params).watchOnly, waitsWithoutPolling),
   // A standalone server holds no election.
   ...adaptPropertiesToEmbeddedLayer(fleProperties, FLE_EMBEDDING).map((property) =>
     checkPropertyOnlyIf(({ params }) => (params as Params).replicas > 1, property),

@@ -14,7 +14,7 @@ import {
   sendPacket,
 } from './clientConnection';
 import { joinElection, pollQueue, readQueue } from './recipe';
-import type { ClientContext, ClientState, Messages, Packet } from './types';
+import type { ClientContext, ClientState, Messages, Packet, Params } from './types';
 
 /** Connection IDs start at a random value after each start, like TCP sequence numbers. */
 const CONNECTION_ID_RANGE = 1_000_000;
@@ -140,8 +140,8 @@ function handleConnectionLost(s: ClientState, ctx: ClientContext): void {
  * True if the candidate is waiting in the queue with no pending request, so it polls for the leader
  * instead of pinging.
  */
-function shouldPollQueue({ node, leads, asked }: ClientState): boolean {
-  return node !== null && !leads && asked.length === 0;
+function shouldPollQueue({ node, leads, asked }: ClientState, { watchOnly }: Params): boolean {
+  return !watchOnly && node !== null && !leads && asked.length === 0;
 }
 
 /**
@@ -149,7 +149,7 @@ function shouldPollQueue({ node, leads, asked }: ClientState): boolean {
  */
 export function onIdleTimer(s: ClientState, ctx: ClientContext): void {
   if (s.link !== 'connected') return;
-  if (ctx.when('LI2', shouldPollQueue(s), { own: s.node, asked: s.asked })) {
+  if (ctx.when('LI2', shouldPollQueue(s, ctx.params), { own: s.node, asked: s.asked })) {
     pollQueue(s, ctx);
     return;
   }

@@ -3,6 +3,7 @@ import type { Micros, ScenarioParams } from '../../../engine/protocol';
 import { numberNodes } from '../../../sdk/nodeKinds';
 import type { NodeList } from '../../../sdk/nodeKinds';
 import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../sdk/params';
+import { SERVERS_READY } from '../../shared/serversReady';
 import type { Params as FleParams } from '../../zookeeper-fle/protocol/types';
 
 /** Larger ensembles are not used in practice, because each additional server slows down writes. */
@@ -48,6 +49,13 @@ export const params = {
     help: 'The number of servers in the ensemble. With two or more, the servers elect an ensemble leader.',
     source: 'one server for simplicity; real ensembles have 3 or 5',
   },
+  watchOnly: {
+    default: false,
+    label: 'Wait without polling',
+    help: 'When on, a waiting candidate only pings and waits for its watch, so it does not know who leads. When off, it also polls the queue, which is how every candidate learns the leader.',
+    source: 'on follows the ZooKeeper recipes, Leader Election; off is a choice of this simulator',
+  },
+  serversReady: SERVERS_READY,
 } as const satisfies ParamDefinitions;
 
 /** Lists the servers s1, s2 and so on. A count that is out of range gives one server. */

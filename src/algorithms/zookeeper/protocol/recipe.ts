@@ -88,10 +88,11 @@ export function onGetChildrenReply(s: ClientState, m: GetChildrenReply, ctx: Cli
 
 /**
  * Treats the owner of the first znode as the leader. A znode that this candidate left behind before
- * a crash does not make it the leader.
+ * a crash does not make it the leader. Without polling, it would miss later changes of leader, so it
+ * follows nobody.
  */
 function followFirstInQueue(first: ListedZnode, ctx: ClientContext): void {
-  if (first.owner === ctx.self) ctx.believes(null, null);
+  if (first.owner === ctx.self || ctx.params.watchOnly) ctx.believes(null, null);
   else ctx.believes(first.owner, first.czxid);
 }
 

@@ -185,4 +185,7 @@ const ensembleChecks: PhraseChecks = Object.fromEntries(
 /** Tells the test runner to also check the captions of the election among the servers. */
 export const ofParts = true;
 
-export const phraseChecks = mergePhraseChecks(clientChecks, serverChecks, ensembleChecks);
+export const phraseChecks = mergePhraseChecks(clientChecks, serverChecks, ensembleChecks, {
+  'state.polling': ({ node }, world) =>
+    !(world.params as Params).watchOnly && world.leaderships.some((one) => one.node === node),
+});

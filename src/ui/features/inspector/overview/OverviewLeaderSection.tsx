@@ -46,7 +46,10 @@ export function OverviewLeader(props: {
     if (hasPrimary(session)) return t('overview.master', { node: formatClaim(leader) });
     const known = world.candidates.filter((id) => world.node(id).belief.leader === leader).length;
     const values = { known, count: world.candidates.length };
-    if (working !== null) return t('overview.support', values);
+    if (working !== null)
+      return algorithm.onlyLeaderKnows?.(session.params)
+        ? t('overview.untold')
+        : t('overview.support', values);
     return capitalizeNodeName(
       t('overview.unconfirmed', { node: formatClaim(leader, formatNodeNames(leader)) }),
     );

@@ -37,7 +37,7 @@ export function buildNodeTables(run: RunView): readonly NodeTable[] {
   );
   return [...kinds].map((kind) =>
     buildTable(
-      run.algorithm,
+      run,
       kind,
       nodes.filter((node) => node.kind === kind),
     ),
@@ -45,10 +45,11 @@ export function buildNodeTables(run: RunView): readonly NodeTable[] {
 }
 
 function buildTable(
-  { presentation, programLanguage }: RunView['algorithm'],
+  { algorithm, params }: RunView,
   kind: string,
   nodes: readonly NodeView[],
 ): NodeTable {
+  const { presentation, programLanguage } = algorithm;
   const { badge = presentation.badge, variables = presentation.variables } =
     presentation.kinds?.[kind] ?? {};
   const states = nodes.map((node) => ({
@@ -57,8 +58,9 @@ function buildTable(
     values: variables(node.state),
   }));
   const badgeKey = states.find((state) => state.badge !== null)?.badge?.word ?? null;
-  const hasLeader = nodes.some((node) => node.candidate);
-  const names = chooseVariables(presentation, states[0]?.values ?? [], hasLeader);
+  const isCandidate = nodes.some((node) => node.candidate);
+  const hasLeader = isCandidate && algorithm.onlyLeaderKnows?.(params) !== true;
+  const names = chooseVariables(presentation, states[0]?.values ?? [], isCandidate);
   const rows = states.map(({ node, badge: own, values }) => ({
     node,
     cells: [
