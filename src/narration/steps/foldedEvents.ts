@@ -16,11 +16,8 @@ const MAX_SEARCHED_EVENTS = 200;
 function describeTraffic({ trace }: RunView, event: number): string {
   const { message, timer, sends } = trace.event(event);
   const sent = Array.from({ length: sends[1] - sends[0] }, (_, at) => sends[0] + at);
-  const messages = [...(message === null ? [] : [message]), ...sent];
-  return [
-    timer?.name,
-    ...messages.map((one) => `${trace.typeOf(one)} ${trace.linkOf(one)}`),
-  ].join();
+  const messages = [...(message === null ? [] : [message]), ...sent].map((one) => trace.sent(one));
+  return [timer?.name, ...messages.map(({ type, from, to }) => `${type} ${from} ${to}`)].join();
 }
 
 const getSentence = createEventCache((run, event) => identify(run, describeEvent(run, event)));
