@@ -29,7 +29,9 @@ export class ClusterView {
     this.toolbars = page.getByRole('toolbar', { name: /^Actions for/ });
     this.heartbeatLabels = stage.getByText(/^AppendEntries(Reply)?\b/).locator('visible=true');
     this.serviceLeaders = stage.getByRole('button', { name: /^s\d: Raft leader/ });
-    this.logEntries = stage.locator('.layer-logs .cell:visible');
+    this.logEntries = stage.locator(
+      ':is(.layer-logs .cell, .record-entry, .record-committed):visible',
+    );
     this.legend = page.getByRole('list', { name: 'Legend', exact: true });
     this.fullLegendButton = conclave.button('Full legend');
     this.fullLegend = page.getByRole('dialog', { name: 'Full legend' });

@@ -11,6 +11,7 @@ import {
   getLayoutKey,
 } from './clusterScene';
 import { cornerCardLayout } from './declared/cornerCardLayout';
+import { logLayout } from './declared/log/logLayout';
 import { magnifyScene } from './declared/magnifyScene';
 import { panelLayout } from './declared/panels/panelLayout';
 import { replicaLayout } from './declared/store/replicaLayout';
@@ -33,6 +34,7 @@ const LAYOUTS: readonly DeclaredLayout[] = [
   replicaLayout,
   storeLayout,
   cornerCardLayout,
+  logLayout,
 ];
 
 function findFrame(run: RunView, view: StageViewOptions): LayoutFrame | null {

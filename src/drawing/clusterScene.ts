@@ -66,6 +66,8 @@ export interface Arrangement {
   readonly keptClear?: readonly Box[];
   /** True if the layout draws all links, lines, paper and tears itself. */
   readonly drawsNetwork?: boolean;
+  /** True if a card, and not the labels, shows the logs. */
+  readonly hasLogCard?: boolean;
 }
 
 /** A node layout, with the inputs that it was computed from. */
@@ -328,7 +330,10 @@ export function buildClusterScene(
   // Elsewhere, such lines would look like edges or connections, or would pass through other nodes.
   const hasFollowerLines = !hasEdges(topology) && !topology.isChain && plan.table.radius > 0;
   const logs = layout.logs && !view.zoom ? buildLogGridMark(run, layout.logs) : null;
-  const at = createNodeDrawingContext(run, nodes, { hasFollowerLines, hasLogGrid: logs !== null });
+  const at = createNodeDrawingContext(run, nodes, {
+    hasFollowerLines,
+    hasLogGrid: logs !== null || layout.hasLogCard === true,
+  });
   const decorationsByNode = nodes.map((node) => getNodeDecorations(at, node));
   const hasValues = decorationsByNode.some((all) =>
     all.some(({ kind }) => kind === 'token' || kind === 'count'),

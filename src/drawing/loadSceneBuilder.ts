@@ -10,13 +10,18 @@ type SceneBuilder = typeof CLUSTER_BUILDER;
 
 let fullBuilder: SceneBuilder | null = null;
 
-/** Returns null if the algorithm has to wait for `loadSceneBuilder`. */
-export function getSceneBuilder({ workload, presentation }: Algorithm): SceneBuilder | null {
-  return workload || presentation.store || presentation.card ? fullBuilder : CLUSTER_BUILDER;
+/** Returns null if the run has to wait for `loadSceneBuilder`. */
+export function getSceneBuilder(
+  { workload, presentation }: Algorithm,
+  hasLogCards: boolean,
+): SceneBuilder | null {
+  return hasLogCards || workload || presentation.store || presentation.card
+    ? fullBuilder
+    : CLUSTER_BUILDER;
 }
 
-export async function loadSceneBuilder(algorithm: Algorithm): Promise<void> {
-  if (getSceneBuilder(algorithm) !== null) return;
+export async function loadSceneBuilder(algorithm: Algorithm, hasLogCards = false): Promise<void> {
+  if (getSceneBuilder(algorithm, hasLogCards) !== null) return;
   const { buildStageScene, getTargetNodeLayout } = await import('./buildScene');
   fullBuilder = { buildStageScene, getTargetNodeLayout };
 }

@@ -489,8 +489,8 @@ export interface TextMark extends Point {
   readonly text: string;
   readonly fontPx: number;
   readonly isBold: boolean;
-  /** By default, bold text is `ink` and other text `muted`. `inverse` is for a strong background. */
-  readonly tone?: 'ink' | 'muted' | 'alarm' | 'deleted' | 'inverse';
+  /** By default, bold text is `ink` and other text `muted`. `inverse` is for a strong background, and `on-tint` for a term's color. */
+  readonly tone?: 'ink' | 'muted' | 'alarm' | 'deleted' | 'inverse' | 'on-tint' | 'good' | 'blue';
   readonly align?: 'start' | 'middle' | 'end';
 }
 
@@ -524,6 +524,8 @@ export interface StageScene {
   readonly breaks: readonly MessageDropMark[];
   readonly stroke: PartitionStrokePreview | null;
   readonly logs: LogGridMark | null;
+  /** True if the first card shows the logs instead. */
+  readonly hasLogCard?: boolean;
   readonly panels: readonly PanelMark[];
   readonly cards: readonly RecordCardMark[];
   readonly centerText: CenterTextMark | null;

@@ -108,7 +108,7 @@ export interface CommandRecord {
   } | null;
 }
 
-/** The journal of a workload's panels after the event with this number. */
+/** The journal of a workload's panels, or of the clients' requests, after the event with this number. */
 export interface JournalChange {
   readonly event: number;
   readonly journal: unknown;

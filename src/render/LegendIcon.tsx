@@ -229,6 +229,14 @@ const ICON_RENDERERS: { readonly [K in LegendKey]: (initial?: string) => ReactNo
   wiped: () => renderStatusSymbol('wiped'),
   diskStuck: () => renderStatusSymbol('diskStuck'),
   altered: () => <path className="stage-link stage-link--altered" d="M-13 0H13" />,
+  committed: () => (
+    <g>
+      <path className="record-committed" fill="var(--tint-2)" d="M-11 -7h15v14h-15z" />
+      <path className="record-commit-bar" d="M7 -9h4v18h-4z" />
+    </g>
+  ),
+  entry: () => <path className="record-entry" fill="var(--tint-2)" d="M-8 -7h16v14h-16z" />,
+  next: () => <path className="record-next" d="M0 -4l8 8h-16z" />,
   cells: () => (
     <g className="cell is-committed">
       <path className="cell-box" fill="var(--tint-1)" d="M-8 -8h16v16h-16z" />

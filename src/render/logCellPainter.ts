@@ -26,12 +26,7 @@ export class LogCellPainter extends SvgElementPool<CellElements> {
   add({ x, y, w, h }: Box, label: string, term: number | null, isCommitted: boolean): void {
     const { root, box, text } = this.next();
     root.set('class', isCommitted ? 'cell is-committed' : 'cell');
-    box
-      .set('x', x)
-      .set('y', y)
-      .set('width', w)
-      .set('height', h)
-      .set('fill', term === null ? 'var(--tint-8)' : getTermTint(term));
+    box.set('x', x).set('y', y).set('width', w).set('height', h).set('fill', getTermTint(term));
     const fontPx = Math.max(13, h / 2);
     text
       .set('x', x + w / 2)

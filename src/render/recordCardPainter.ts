@@ -1,5 +1,6 @@
 /** Paints paper panels and record cards. */
 import type { StageScene } from '../drawing/types';
+import { getTermTint } from '../lib/termTint';
 import type { CachedSvgElement, SvgElementFactory } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 import { CountdownBarPainter } from './countdownBarPainter';
@@ -59,8 +60,12 @@ export class RecordCardPainter {
     root.set('class', card.isUnavailable ? 'records is-unavailable' : 'records');
     for (const pool of [shapes, texts]) pool.begin();
     for (const part of [card, ...card.rows]) {
-      for (const { role, path } of part.shapes)
-        shapes.next().root.set('class', `record-${role}`).set('d', path);
+      for (const { role, path, term } of part.shapes)
+        shapes
+          .next()
+          .root.set('class', `record-${role}`)
+          .set('d', path)
+          .set('fill', term === undefined ? 'none' : getTermTint(term));
       for (const text of part.texts) texts.add(text);
     }
 

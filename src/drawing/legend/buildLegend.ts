@@ -134,6 +134,8 @@ function collectLabelPart(
 export function buildStageLegend(scene: StageScene): StageLegendContent {
   const collector = new LegendCollector();
   if (scene.logs !== null) collector.add('cells');
+  for (const { role } of scene.cards.flatMap(({ shapes }) => shapes))
+    if (role === 'committed' || role === 'entry' || role === 'next') collector.add(role);
   for (const { bar } of scene.cards.flatMap(({ rows }) => rows))
     if (bar) collectBar(collector, bar.mark);
   for (const { legend } of scene.figures?.tags ?? []) if (legend) collector.add(legend);
@@ -186,6 +188,9 @@ export const LEGEND_ENTRY_ORDER: readonly LegendKey[] = [
   'split',
   'claims',
   'elected',
+  'committed',
+  'entry',
+  'next',
   'parent',
   'watch',
   'watchSilent',

@@ -62,4 +62,7 @@ export type LegendKey =
   | 'wiped'
   | 'diskStuck'
   | 'altered'
-  | 'cells';
+  | 'cells'
+  | 'committed'
+  | 'entry'
+  | 'next';

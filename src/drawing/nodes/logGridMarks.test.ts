@@ -15,11 +15,14 @@ const SCENARIO: Partial<Scenario> = {
   commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
 };
 
+/** Too narrow for the Log card. */
+const NARROW = createTestViewOptions({ width: 600 });
+
 it('shows every log, also of a crashed server, and the votes once they are cast', async () => {
   const run = await createTestSession(SCENARIO);
   const drawAt = (us: number) => {
     run.seekUs(us);
-    return buildStageScene(run, createTestViewOptions());
+    return buildStageScene(run, NARROW);
   };
   expect(drawAt(2500).logs?.votes).toEqual(['Votes for n1 in term 4', 'Yes: n1, n2, n5', 'No: n3']);
   const { logs, nodes } = drawAt(500);
@@ -55,7 +58,7 @@ it('is left out without entries, and gives way to the labels in a small view', a
 it('shows the votes that waited for a disk write', async () => {
   const run = await createTestSession({ ...SCENARIO, disk: { writeMs: 1 } });
   run.seekUs(5500);
-  const { logs } = buildStageScene(run, createTestViewOptions());
+  const { logs } = buildStageScene(run, NARROW);
   expect(logs?.votes).toEqual(['Votes for n1 in term 4', 'Yes: n1, n2, n5', 'No: n3']);
 });
 

@@ -1,6 +1,6 @@
 /** Builds the grid of the servers' logs, which a run about logs has beside or below the cluster. */
 import type { NodeId } from '../../engine/protocol';
-import { listLogCells, readLogGrid } from '../../session/logs/logGrid';
+import { countExpectedEntries, listLogCells, readLogGrid } from '../../session/logs/logGrid';
 import type { RunView } from '../../session/types';
 import { estimateTextWidth } from '../fontMetrics';
 import { LABEL_LINE_HEIGHT, MAX_NODES_FOR_FULL_LABELS } from './labelSizes';
@@ -113,16 +113,15 @@ function placeBelow(shape: GridShape, { width, height }: ViewSize): LogGridLayou
  * does not depend on the playhead, so the cluster stays in place.
  */
 export function layOutLogGrid(
-  { algorithm, scenario, commands, world }: RunView,
+  run: RunView,
   view: ViewSize & Pick<StageViewOptions, 'chooseLayout'>,
 ): LogGridLayout | null {
+  const { algorithm, world } = run;
   const { logs, layout } = algorithm.presentation;
   const { ids } = world;
   if (!logs || layout !== 'circle' || algorithm.workload || ids.length > MAX_NODES_FOR_FULL_LABELS)
     return null;
-  const entries =
-    Math.max(0, ...Object.values(scenario.initial?.logs ?? {}).map((log) => log.length)) +
-    commands.filter(({ command }) => command.do === 'request').length;
+  const entries = countExpectedEntries(run);
   if (entries === 0) return null;
   const columns = Math.max(MIN_COLUMNS, Math.min(MAX_LOG_COLUMNS, entries + 1));
   const nameWidth = Math.max(...ids.map((id) => estimateTextWidth(id, 14, true))) + 28;

@@ -15,8 +15,17 @@ export interface RecordShapeMark {
     | 'check'
     | 'solid-crown'
     | 'stale-crown'
-    | 'empty-bar';
+    | 'empty-bar'
+    | 'entry'
+    | 'committed'
+    | 'commit-bar'
+    | 'next'
+    | 'tear'
+    | 'cross'
+    | 'ok';
   readonly path: string;
+  /** The term whose color fills a log entry. Null for several entries, such as a snapshot. */
+  readonly term?: number | null;
 }
 
 export interface RecordContent {

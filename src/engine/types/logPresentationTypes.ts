@@ -1,6 +1,7 @@
 /** Types with which an algorithm describes its replicated log, and predicts votes from it. */
-import type { LayerState } from './layerTypes';
-import type { WorldView } from './runRecordTypes';
+import type { PersistentList } from '../../lib/collections/persistentList';
+import type { LayerState, Method } from './layerTypes';
+import type { Step, WorldView } from './runRecordTypes';
 import type { NodeId } from './valueTypes';
 import type { TranslatablePhrase } from './textTypes';
 
@@ -75,4 +76,47 @@ export interface LogPresentation {
   readonly read: (state: LayerState) => ServerLog;
   /** Only for algorithms in which the logs decide who can be elected. */
   readonly loadVotePredictor?: () => Promise<{ readonly votePredictor: VotePredictor }>;
+}
+
+/** A client's request that a leader has appended to its log. */
+export interface AcceptedRequest {
+  readonly node: NodeId;
+  readonly index: number;
+  readonly term: number;
+  /** The request as JSON. */
+  readonly command: string | null;
+  /** Absent while the leader may still answer. After its crash, the client gets `none`. */
+  readonly answer?: 'ok' | 'unknown' | 'none';
+}
+
+/** The requests so far. No server stores this, and it never affects a run. */
+export interface RequestJournal {
+  readonly open: readonly AcceptedRequest[];
+  readonly closed: PersistentList<AcceptedRequest>;
+}
+
+/** What one server knows about replication. */
+export interface ReplicationState {
+  readonly term: number;
+  readonly commitIndex: number;
+  readonly machine: { readonly [key: string]: string };
+  /** Empty unless the server leads. */
+  readonly nextIndex: { readonly [node: NodeId]: number };
+  readonly matchIndex: { readonly [node: NodeId]: number };
+  /** `old` is set while a commit needs a majority of the previous voters too. */
+  readonly members: {
+    readonly voters: readonly NodeId[];
+    readonly old: readonly NodeId[] | null;
+    readonly learners: readonly NodeId[];
+  };
+  /** Returns an entry's command as JSON, or nothing if it has none. */
+  readonly getCommand: (index: number) => string | null | undefined;
+}
+
+/** Describes how the `logs` replicate clients' writes, for Send a write and the Log and Writes cards. */
+export interface ReplicationPresentation {
+  readonly emptyJournal: RequestJournal;
+  /** Returns the same journal if the step adds nothing. */
+  readonly record: Method<[journal: RequestJournal, step: Step], RequestJournal>;
+  readonly read: Method<[state: LayerState], ReplicationState>;
 }

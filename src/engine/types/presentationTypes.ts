@@ -10,7 +10,7 @@ import type { Supervision } from './supervisionTypes';
 import type { Json, Micros, NodeId } from './valueTypes';
 import type { Deadline, NodeDecoration } from './decorationTypes';
 import type { RecordCard, Replica, StorePanel } from './recordTypes';
-import type { LogPresentation } from './logPresentationTypes';
+import type { LogPresentation, ReplicationPresentation } from './logPresentationTypes';
 import type { Texts, TranslatablePhrase } from './textTypes';
 
 /**
@@ -352,6 +352,7 @@ export interface Presentation {
   /** The variables in the CLI's text summary of a run. Defaults to `keyVariables`. */
   readonly summaryVariables?: readonly string[];
   readonly logs?: LogPresentation;
+  readonly replication?: ReplicationPresentation;
   readonly createStepAnnotator?: (candidates: readonly NodeId[]) => StepAnnotator;
   readonly decorations: (
     state: LayerState,

@@ -71,6 +71,10 @@ export const initialPageTexts = {
 
   'messages.plainLabels': 'Plain message labels (“Vote for me?” instead of RequestVote)',
 
+  'write.send': 'Send a write',
+  'write.short': 'Write',
+  'write.noLeader': 'There is no leader to take a write right now.',
+
   'faults.group': 'Faults',
   'faults.crash': 'Crash leader',
   'faults.crashTip': 'Crash the leader and watch the other nodes react',

@@ -73,5 +73,8 @@ export const legendTexts = {
   'legend.wiped': 'disk wiped',
   'legend.diskStuck': 'stalled disk',
   'legend.altered': 'modified link',
+  'legend.committed': 'committed up to here (commitIndex)',
+  'legend.entry': 'not known to be committed',
+  'legend.next': 'the leader sends from here (nextIndex)',
   'legend.cells': 'log by term, solid if known to be committed',
 } as const;

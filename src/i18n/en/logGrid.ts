@@ -35,6 +35,7 @@ export const logGridTexts = {
   'logs.atEnd': 'These are the latest entries',
   'logs.scroll': 'Visible entries',
   'logs.window': '{{first}} to {{last}} of {{total}}',
+  'votes.title': 'Who could win an election?',
   'votes.question': 'Who would vote for',
   'votes.ignoresBug':
     'This prediction follows the correct rules. The injected bug may change the votes.',

@@ -5,6 +5,8 @@ export const menuTexts = {
   'menus.resume': 'Resume paused nodes',
   'algorithms.own': 'Your own',
   'algorithms.newExercise': 'New exercise',
+  'write.to': 'To {{node}}',
+  'write.leader': 'Leader of term {{term}}',
   'algorithms.write': 'Write your own',
   'algorithms.lease': 'lease',
   'algorithms.term': 'term 2',

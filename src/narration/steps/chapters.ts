@@ -1,4 +1,4 @@
-/** Divides a run into chapters. A fault, a repair or the loss of the working leader begins one. */
+/** Divides a run into chapters. A fault, a repair, the user's request or the loss of the working leader begins one. */
 import type { RunView } from '../../session/types';
 import { findWorkingLeader } from '../cluster-status/workingLeader';
 import type { KeyEvent } from '../key-events/keyEvent';
@@ -29,12 +29,21 @@ function findChapters(run: RunView, keyEvents: readonly KeyEvent[]): Chapters {
     toEvent !== null && findWorkingLeader(run, toEvent) === leader ? [toEvent + 1] : [],
   );
   const resumes = run.facts.flatMap(({ fact, event }) => (fact === 'resumed' ? [event + 1] : []));
-  const starts = new Set([0, ...commands.map(({ until }) => until), ...losses, ...resumes]);
+  const requests = run.commands.flatMap(({ command, origin, outcome }) =>
+    command.do === 'request' && origin === 'hand' && outcome ? [outcome.event + 1] : [],
+  );
+  const starts = new Set([
+    0,
+    ...commands.map(({ until }) => until),
+    ...losses,
+    ...resumes,
+    ...requests,
+  ]);
   const isByUser = ({ event }: KeyEvent): boolean =>
     run.commands[run.trace.event(event).command ?? -1]?.origin === 'hand';
   return {
     starts: [...starts].sort((a, b) => a - b),
-    userStarts: new Set(commands.filter(isByUser).map(({ until }) => until)),
+    userStarts: new Set([...commands.filter(isByUser).map(({ until }) => until), ...requests]),
   };
 }
 

@@ -86,7 +86,7 @@ const explainExample = (bug: string, property: string) =>
 
 it('lists both entries of Figure 8, the commit, and why the last vote is allowed', async () => {
   const { lines } = await explainExample('commits-old-term-entry', 'R4');
-  expect(lines.filter((line) => line.includes('appends the request'))).toHaveLength(2);
+  expect(lines.filter((line) => line.includes('appends x='))).toHaveLength(2);
   expect(lines).toEqual(
     expect.arrayContaining(matching(/^bug: .* commits it, although/, /log check allows this vote/)),
   );

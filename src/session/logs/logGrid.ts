@@ -2,7 +2,14 @@
  * The servers' logs as a grid, as in the figures of the Raft paper: one row per server and one
  * column per index. It needs no DOM, so the page, the CLI and exports can share it.
  */
-import type { LogEntryView, LogPresentation, NodeId, ServerLog } from '../../engine/protocol';
+import type {
+  Algorithm,
+  LogEntryView,
+  LogPresentation,
+  NodeId,
+  ReplicationPresentation,
+  ServerLog,
+} from '../../engine/protocol';
 import type { RunView } from '../types';
 
 export interface LogRow extends ServerLog {
@@ -42,6 +49,23 @@ export function readLogGrid({
   if (rows.length === 0) return null;
   return { unit: logs.unit, rows, lastIndex: Math.max(0, ...rows.map((row) => row.lastIndex)) };
 }
+
+/** Returns nothing if a workload has its own clients and picture. */
+export const getReplication = ({
+  workload,
+  presentation,
+}: Algorithm): ReplicationPresentation | undefined =>
+  workload ? undefined : presentation.replication;
+
+/** Estimates the length of the longest log from the initial logs and the requests, whatever the playhead. */
+export const countExpectedEntries = ({ scenario, commands }: RunView): number =>
+  Math.max(0, ...Object.values(scenario.initial?.logs ?? {}).map((log) => log.length)) +
+  commands.filter(({ command }) => command.do === 'request').length;
+
+/** True if the Log card is drawn where it fits. */
+export const hasLogCards = (run: RunView): boolean =>
+  getReplication(run.algorithm) !== undefined &&
+  (countExpectedEntries(run) > 0 || (readLogGrid(run)?.lastIndex ?? 0) > 0);
 
 /**
  * Returns the cells that cover the indexes `first` to `last` of a row. A `gap` is an empty slot

@@ -17,6 +17,8 @@ import type { PropertyResult, Property, CheckerRunInfo } from '../../properties/
 import { KeyframeStore } from './keyframeStore';
 import { markElectionMessages } from '../../measure/markElectionMessages';
 import { markNotableEvent } from '../../measure/markNotableEvent';
+import type { SidePanels } from '../../engine/protocol';
+import { getReplication } from '../logs/logGrid';
 import type { JournalChange, TriggeredModelDeviation, RunEndInfo } from '../types';
 
 /** Returns the minimum, typical and maximum one-way delay over a run's links. */
@@ -215,13 +217,19 @@ export class RunRecorder {
   }
 
   private recordJournal(step: Step): void {
-    const { panels } = this.spec.algorithm.presentation;
-    if (panels === undefined) return;
-    const before = this.journalChanges.at(-1)?.journal ?? panels.emptyJournal;
-    const journal = panels.record(before, step, () =>
+    const { algorithm } = this.spec;
+    const replication = getReplication(algorithm);
+    const keeper: Omit<SidePanels, 'list'> | undefined =
+      replication ?? algorithm.presentation.panels;
+    if (keeper === undefined) return;
+    const before = this.journalChanges.at(-1)?.journal ?? keeper.emptyJournal;
+    const journal = keeper.record(before, step, () =>
       listCrowned(step.world, this.statuses.changes.at(-1) ?? NO_LEADER),
     );
-    if (journal !== before) this.journalChanges.push({ event: step.event.number, journal });
+    if (journal === before) return;
+    this.journalChanges.push({ event: step.event.number, journal });
+    // A commit looks like any other acknowledgment, but answers a client.
+    if (replication) this.trace.markNotable(step.event.number);
   }
 
   private recordDeviations(step: Step): void {

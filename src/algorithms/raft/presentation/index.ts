@@ -6,6 +6,7 @@ import { getCurrentConfiguration } from '../protocol/effectiveLeader';
 import { getEntry, getLastIndex } from '../protocol/log';
 import type { AppendEntries, RaftParams, RaftState } from '../protocol/types';
 import { getDecorations } from './decorations';
+import { replication } from './replication';
 import { roundClauses } from './roundClauses';
 import { getCaptionValues } from './rules';
 import { describeUnusualStatus } from './status';
@@ -69,7 +70,10 @@ const logs: LogPresentation = {
   },
 };
 
-const mainSteps = ['E1', 'RV2', 'RV3', 'RV4', 'RVR3'];
+const electionSteps = ['E1', 'RV2', 'RV3', 'RV4', 'RVR3'];
+/** A write from its append to its answer, and a repair from the rejection to the overwrite. */
+const logSteps = ['CR1', 'AE6.write', 'C1.write', 'C2', 'AE4', 'AER3.false', 'AE5', 'AE6.many'];
+const mainSteps = [...electionSteps, ...logSteps];
 
 export const presentation: PresentationOptions = {
   roles: {
@@ -99,7 +103,7 @@ export const presentation: PresentationOptions = {
   }),
   electedBy: ({ began }) => (began ? null : 'why.elected'),
   mainSteps,
-  stops: { first: [...mainSteps, 'C1'] },
+  stops: { first: [...mainSteps, 'C1', 'AE7.write'], each: ['CR1', 'C1.write'] },
   routineSteps: ['L3'],
   underLeader: describeUnusualStatus,
   aboutNodes: {
@@ -119,6 +123,7 @@ export const presentation: PresentationOptions = {
   keyVariables: ['votedFor'],
   summaryVariables: ['currentTerm', 'votedFor', 'members'],
   logs,
+  replication,
   decorations: getDecorations,
   texts,
 };

@@ -11,6 +11,7 @@ export const presentationModeTexts = {
   'present.scenes': 'Go to scene',
   'present.rules': 'Show the rules',
   'present.back': 'Back',
+  'present.write': 'Send a write',
   'present.crash': 'Crash the leader',
   'present.cut': 'Partition the network',
   'present.heal': 'Heal the network',

@@ -12,6 +12,7 @@ import { LeaderBar } from '../../features/leader-bar/LeaderBar';
 import { Caption } from '../../features/caption/Caption';
 import { useCaption } from '../../features/caption/useCaption';
 import { FaultButtons } from '../../features/actions/FaultButtons';
+import { SendWriteButton } from '../../features/actions/SendWriteButton';
 import { CrashPage } from './CrashPage';
 import { useIsSidePanelOpen } from '../../state/context/sidePanel';
 import { useLessonLayout } from '../../state/context/lessonLayout';
@@ -319,6 +320,7 @@ function CaptionAndActions(): ReactNode {
       <Caption content={caption} />
       <div className="page__actions">
         <SectionBoundary name="faults">
+          <SendWriteButton />
           <FaultButtons offersRestart={caption.end?.remedy !== 'restart'} />
         </SectionBoundary>
         <SectionBoundary name="next">

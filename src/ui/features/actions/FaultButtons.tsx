@@ -109,7 +109,7 @@ interface FaultButtonProps extends ButtonProps {
   readonly reasonKey?: string | null;
 }
 
-function FaultButton({ reasonKey = null, ...button }: FaultButtonProps): ReactNode {
+export function FaultButton({ reasonKey = null, ...button }: FaultButtonProps): ReactNode {
   const { t } = useTranslation();
   return (
     <Button
@@ -120,7 +120,7 @@ function FaultButton({ reasonKey = null, ...button }: FaultButtonProps): ReactNo
       })}
       {...button}
     >
-      {button.label}
+      {button.children ?? button.label}
     </Button>
   );
 }

@@ -88,7 +88,7 @@ async function prepareSession(
   source: AnimationSource,
   isWanted: () => boolean,
 ): Promise<Session | null> {
-  await loadSceneBuilder(source.algorithm);
+  await loadSceneBuilder(source.algorithm, true);
   const session = createSession(source.scenario, source.algorithm);
   const isComputed = await runInTimeSlices(
     () => session.computeTo(source.toUs, EVENTS_PER_SLICE),

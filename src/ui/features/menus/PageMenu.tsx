@@ -11,6 +11,7 @@ import { AnalyzeMenuItems, FaultMenuItems, NodeCountMenuItems } from './RunMenuI
 import type { CloseMenuAndRun } from './pageMenuItems';
 import { CloseMenuAndRunContext } from './pageMenuItems';
 import { SpeedMenuItems } from './SpeedMenuItems';
+import { WriteMenuItems } from './WriteMenuItems';
 
 registerUiTranslations(menuTexts);
 
@@ -19,6 +20,7 @@ const MENUS = {
   nodes: { labelKey: 'title.nodes', Items: NodeCountMenuItems },
   analyze: { labelKey: 'title.analyze', Items: AnalyzeMenuItems },
   faults: { labelKey: 'faults.more', Items: FaultMenuItems },
+  write: { labelKey: 'write.send', Items: WriteMenuItems },
   help: { labelKey: 'title.help', Items: HelpMenuItems },
   view: { labelKey: 'title.view', Items: ViewMenuItems },
   more: { labelKey: 'title.more', Items: MoreMenuItems },

@@ -304,6 +304,7 @@ function PresenterControls({ notes, send }: ControlsProps): ReactNode {
         <div className="row notes__acts" role="group" aria-label={t('notes.acts')}>
           {PRESENTER_FAULT_ACTIONS.map(({ id, icon }) => {
             const why = blocked[id];
+            if (why === undefined) return null;
             return (
               <Button
                 key={id}

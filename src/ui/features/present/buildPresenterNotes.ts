@@ -10,7 +10,7 @@ import { isStudentHomework, needsGivens } from '../lesson/control/sceneDisplayRu
 import { isPlainExercise } from './exerciseRounds';
 import { isStepsOpen } from '../../state/actions/stepsActions';
 import { getPendingPresentationStep } from './presentationNavigation';
-import { PRESENTER_FAULT_ACTIONS, getPresenterActionBlockReason } from './presenterFaultActions';
+import { getPresenterActionBlockReason, listPresenterActions } from './presenterFaultActions';
 import type { PresenterNotes, PresenterNotesOption } from './presenterChannel';
 import { describeBranch } from '../branch/describeBranch';
 import { presentationStore } from '../../state/stores/presentationStore';
@@ -48,7 +48,7 @@ export function buildPresenterNotes(app: App, startedMs: number | null): Present
   const { session, stores } = app;
   const { active } = getLessonStore(app).getState();
   const blocked = Object.fromEntries(
-    PRESENTER_FAULT_ACTIONS.map((action) => [
+    listPresenterActions(app).map((action) => [
       action.id,
       getPresenterActionBlockReason(app, action),
     ]),

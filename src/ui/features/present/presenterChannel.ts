@@ -32,7 +32,7 @@ export interface PresenterNotes {
   /**
    * For each action, the i18n key of the reason that it is unavailable, or null if it is available.
    */
-  readonly blocked: { readonly [act in PresenterFaultActionId]: string | null };
+  readonly blocked: { readonly [act in PresenterFaultActionId]?: string | null };
 }
 
 export interface PresenterNotesOption {

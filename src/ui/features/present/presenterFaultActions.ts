@@ -1,18 +1,21 @@
 /**
- * One-click fault actions for presenters: crash the leader, partition the network and heal it.
+ * One-click fault actions for presenters: send a write, crash the leader, partition the network and heal it.
  */
 import type { LucideIcon } from 'lucide-react';
-import { Bandage, PowerOff, Scissors } from 'lucide-react';
+import { Bandage, PowerOff, Scissors, Send } from 'lucide-react';
 import type { CommandAction } from '../../../engine/protocol';
+import { getReplication } from '../../../session/logs/logGrid';
 import type { RunView } from '../../../session/types';
 import { getPageAction } from '../../state/actions/pageActions';
+import { listWriteTargets } from '../../state/actions/sendWrite';
 import type { App } from '../../state/context/appContext';
+import { getComparison } from '../../state/context/currentMode';
 import { chooseNodesToPartitionOff } from '../../state/player/chooseNodesToPartitionOff';
 import { hasCutLinksOrBlockedMessages, getQuickAction } from '../../state/player/quickNodeActions';
 import { canBranch } from '../../state/actions/branchActions';
 import { getLessonStore } from '../../state/stores/lessonStore';
 
-export type PresenterFaultActionId = 'crash' | 'cut' | 'heal';
+export type PresenterFaultActionId = 'write' | 'crash' | 'cut' | 'heal';
 
 export interface PresenterFaultAction {
   readonly id: PresenterFaultActionId;
@@ -26,6 +29,15 @@ export interface PresenterFaultAction {
 const crash = getQuickAction('crash');
 
 export const PRESENTER_FAULT_ACTIONS: readonly PresenterFaultAction[] = [
+  {
+    id: 'write',
+    icon: Send,
+    getCommand: (run) => {
+      const [leader] = listWriteTargets(run.world);
+      return leader === undefined ? null : getQuickAction('request').createCommand(run, leader);
+    },
+    unavailableKey: 'write.noLeader',
+  },
   {
     id: 'crash',
     icon: PowerOff,
@@ -45,6 +57,12 @@ export const PRESENTER_FAULT_ACTIONS: readonly PresenterFaultAction[] = [
     unavailableKey: 'notice.nothingCut',
   },
 ];
+
+/** Only some algorithms take writes, so compared ones get none. */
+export const listPresenterActions = (app: App): readonly PresenterFaultAction[] =>
+  PRESENTER_FAULT_ACTIONS.filter(
+    ({ id }) => id !== 'write' || (getReplication(app.session.algorithm) && !getComparison(app)),
+  );
 
 /**
  * Partitions the cluster with the leader in the largest possible minority, so that the majority
@@ -70,7 +88,7 @@ export function getPresenterActionBlockReason(
 }
 
 export function runPresenterFaultAction(app: App, id: PresenterFaultActionId): void {
-  const action = PRESENTER_FAULT_ACTIONS.find((one) => one.id === id);
+  const action = listPresenterActions(app).find((one) => one.id === id);
   if (action === undefined || getPresenterActionBlockReason(app, action) !== null) return;
   const command = action.getCommand(app.session);
   if (command === null) return;

@@ -1,16 +1,21 @@
-/** The faults that the presentation's bar offers: Crash leader, and either Partition or Heal. */
+/** The actions that the presentation's bar offers: Send a write, Crash leader, and either Partition or Heal. */
 import type { LucideIcon } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { hasCutLinksOrBlockedMessages } from '../../state/player/quickNodeActions';
 import {
-  PRESENTER_FAULT_ACTIONS,
   getPresenterActionBlockReason,
+  listPresenterActions,
   runPresenterFaultAction,
 } from './presenterFaultActions';
 
-const LABEL_KEYS = { crash: 'faults.crash', cut: 'faults.partition', heal: 'button.heal' } as const;
+const LABEL_KEYS = {
+  write: 'write.send',
+  crash: 'faults.crash',
+  cut: 'faults.partition',
+  heal: 'button.heal',
+} as const;
 
 interface OfferedFault {
   readonly label: string;
@@ -26,13 +31,15 @@ export function usePresenterFaults(): readonly OfferedFault[] {
   // Faults become possible once a scene has opened.
   useStore(app.guide);
   const omitted = hasCutLinksOrBlockedMessages(app.session) ? 'cut' : 'heal';
-  return PRESENTER_FAULT_ACTIONS.filter(({ id }) => id !== omitted).map((action) => {
-    const reason = getPresenterActionBlockReason(app, action);
-    return {
-      label: t(LABEL_KEYS[action.id]),
-      icon: action.icon,
-      disabledReason: reason === null ? null : t(reason),
-      run: () => void runPresenterFaultAction(app, action.id),
-    };
-  });
+  return listPresenterActions(app)
+    .filter(({ id }) => id !== omitted)
+    .map((action) => {
+      const reason = getPresenterActionBlockReason(app, action);
+      return {
+        label: t(LABEL_KEYS[action.id]),
+        icon: action.icon,
+        disabledReason: reason === null ? null : t(reason),
+        run: () => void runPresenterFaultAction(app, action.id),
+      };
+    });
 }

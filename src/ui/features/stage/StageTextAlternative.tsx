@@ -10,6 +10,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { WorldView } from '../../../engine/protocol';
 import { getPartitionSides } from '../../../lib/graphs/partitionSides';
+import { readLogContent } from '../../../drawing/declared/log/logContent';
 import { getCurrentNetworkSettings } from '../../../drawing/network/currentNetworkSettings';
 import { isNotableMessage } from '../../../narration/key-events/notableEvents';
 import { getMessageAppearance } from '../../../drawing/messages/messageAppearance';
@@ -24,6 +25,7 @@ import { describeNeighbors } from '../../lib/labels/describeNeighbors';
 import { formatStatus } from '../../lib/labels/formatStatus';
 import { describeDetails } from './describeDetails';
 import { describeRecords } from './describeRecords';
+import { LogTables } from './LogTables';
 import { getNodeSummaries } from './screenReaderNodeSummaries';
 import type { NodeSummary } from '../../lib/labels/nodeDescriptionsAndLabels';
 import {
@@ -78,6 +80,7 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
   const records = describeRecords(session, t, words);
   // During playback these change too fast to be read, and would only slow down the frames.
   const details = playing ? [] : describeDetails(session, t, words);
+  const log = playing ? null : readLogContent(session);
   return (
     <section
       className={visible ? 'twin' : 'visually-hidden'}
@@ -98,6 +101,7 @@ export function StageTextAlternative({ visible = false, clusterName }: Props): R
         ))}
       </ul>
       <OptionalList label={t('stage.twin.records')} lines={records} />
+      {log !== null && log.writes.length > 0 && <LogTables content={log} />}
       <OptionalList label={t('stage.twin.details')} lines={details} />
       <ul aria-label={t('stage.twin.messages')}>
         {describeMessages(session, t, messages === 'all').map((line) => (

@@ -1,5 +1,6 @@
 /** Describes for screen readers what a question may depend on: logs, votes, timers, values and the ring. */
 import type { TFunction } from 'i18next';
+import { readLogContent } from '../../../drawing/declared/log/logContent';
 import { getClusterTopology } from '../../../drawing/layout/chooseNodeLayout';
 import { findRingSuccessor } from '../../../drawing/network/connectionLines';
 import { findCountdownTimer } from '../../../drawing/nodes/buildNodeMarks';
@@ -50,7 +51,9 @@ function describeLogs(reader: Reader): readonly string[] {
   // A service's logs are drawn only as replicas, which `describeRecords` has.
   if (!grid.rows.some(({ node }) => reader.run.world.node(node).candidate)) return [];
   const votes = grid.unit === 'term' ? describeVotes(reader.run).filter(Boolean) : [];
-  return [...grid.rows.map((row) => describeLog(reader, grid, row)), votes.join('. ')];
+  // After a write, `LogTables` has the logs.
+  const rows = readLogContent(reader.run)?.writes.length ? [] : grid.rows;
+  return [...rows.map((row) => describeLog(reader, grid, row)), votes.join('. ')];
 }
 
 function describeWait({ run, t, words }: Reader, label: string, until: Deadline): string {

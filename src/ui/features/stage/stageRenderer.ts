@@ -10,6 +10,7 @@ import { getSceneBuilder, loadSceneBuilder } from '../../../drawing/loadSceneBui
 import { interpolateNodePositions } from '../../../drawing/layout/nodeLayout';
 import type { NodeLayout } from '../../../drawing/layout/nodeLayout';
 import type { NodeDrawingData, Point, StageScene, StageViewOptions } from '../../../drawing/types';
+import { hasLogCards } from '../../../session/logs/logGrid';
 import type { RunView } from '../../../session/types';
 
 /** Wall-clock duration of the animation that moves nodes to new positions. */
@@ -58,10 +59,10 @@ export class StageRenderer {
   /** Paints one frame. Returns true while nodes are still moving, or the layout is loading. */
   paint(run: RunView, view: StageRendererOptions, wallMs: number): boolean {
     if (view.width <= 0 || view.height <= 0) return false;
-    const builder = getSceneBuilder(run.algorithm);
+    const builder = getSceneBuilder(run.algorithm, hasLogCards(run));
     if (builder === null) {
       if (this.loadFailure) throw this.loadFailure;
-      loadSceneBuilder(run.algorithm).catch((error: Error) => (this.loadFailure = error));
+      loadSceneBuilder(run.algorithm, true).catch((error: Error) => (this.loadFailure = error));
       return true;
     }
     const plan = builder.getTargetNodeLayout(run, { ...view, glide: null }, this.memory);

@@ -160,6 +160,9 @@ function startPainting(
     'picture',
     ({ wallMs }) => {
       const again = renderer.paint(session, getCurrentView(app, mutable, words), wallMs);
+      const showsLogCard = mutable.height > 0 && renderer.scene?.hasLogCard === true;
+      if (showsLogCard !== stores.view.getState().showsLogCard)
+        stores.view.setState({ showsLogCard });
       const isPublishPending = renderer.scene !== null && publishThrottled(renderer.scene, wallMs);
       return again || isPublishPending;
     },

@@ -4,7 +4,7 @@ import type { CommandAction, NodeId, NodeView } from '../../../engine/protocol';
 import { usesNetworkConnections, readsWallClock } from '../../../scenario/algorithmFaultTraits';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import { acceptsClientRequests } from '../player/quickNodeActions';
+import { acceptsClientRequests, getNextWriteValue } from '../player/quickNodeActions';
 import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { hasEdge } from '../../../lib/graphs/graphSearch';
 import type { MenuAction, PaletteQueryNumbers, MenuActionChoice } from './menuActionTypes';
@@ -183,7 +183,7 @@ const request: MenuAction<'node'> = {
   choices: (run, subject) => {
     if (!acceptsClientRequests(run) || !getNodeView(run, subject).up) return [];
     const node = getCommandTarget(subject);
-    const value = String(run.commands.length + 1);
+    const value = getNextWriteValue(run);
     return [
       {
         id: 'put',

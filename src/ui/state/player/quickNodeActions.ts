@@ -70,6 +70,14 @@ export function acceptsClientRequests(run: RunView): boolean {
   return kind?.order.some((name) => kind.parts[name]?.onRequest !== undefined) ?? false;
 }
 
+/** Counts up from the highest value written so far, so that every write can be told apart. */
+export function getNextWriteValue({ commands }: RunView): string {
+  const values = commands.map(({ command }) =>
+    command.do === 'request' && 'put' in command.op ? Number(command.op.put[1]) : 0,
+  );
+  return String(Math.max(0, ...values.filter(Number.isSafeInteger)) + 1);
+}
+
 const isUp = (run: RunView, node: NodeId | null): boolean =>
   node === null ? findActionTarget(run) !== null : run.world.node(node).up;
 const isPaused = (run: RunView, node: NodeId | null): boolean => {
@@ -141,7 +149,7 @@ export const QUICK_ACTIONS: readonly QuickAction[] = [
     createCommand: (run, node) => ({
       do: 'request',
       node: node ?? 'leader',
-      op: { put: ['x', String(run.commands.length + 1)] },
+      op: { put: ['x', getNextWriteValue(run)] },
     }),
   },
 ];

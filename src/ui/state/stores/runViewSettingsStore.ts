@@ -36,6 +36,8 @@ export interface ViewState {
   /** The nodes named in the caption. The cluster view always labels them. */
   readonly named: readonly NodeId[];
   readonly replacedRun: ReplacedRun | null;
+  /** True while the cluster view shows the Log card, so that the Overview need not repeat it. */
+  readonly showsLogCard: boolean;
 }
 
 export type ViewStore = StoreApi<ViewState>;
@@ -51,6 +53,7 @@ export function createViewStore(): ViewStore {
     explained: '',
     named: [],
     replacedRun: null,
+    showsLogCard: false,
   }));
 }
 

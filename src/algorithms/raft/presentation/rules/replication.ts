@@ -2,10 +2,23 @@
 import type { RuleConditionValues } from '../../../../engine/protocol';
 import { getOwnProperty } from '../../../../lib/collections/getOwnProperty';
 import { getMajoritySize } from '../../../shared/quorum';
+import { getEntry, getLastIndex } from '../../protocol/log';
 import { getMatchIndex, isNewAcknowledgment } from '../../protocol/progress';
+import type { RaftState } from '../../protocol/types';
 import type { Rules, RuleStep } from './types';
 
 const FIGURE_2 = 'Raft, Figure 2';
+
+/** Returns the write in a log entry, such as "x=1", or null for any other entry. */
+function formatWrite({ stable }: RaftState, index: unknown): string | null {
+  const command = getEntry(stable.log, Number(index))?.command ?? '{}';
+  return (JSON.parse(command) as { put?: readonly string[] }).put?.join('=') ?? null;
+}
+
+function describeEntry(state: RaftState, index: unknown): RuleConditionValues {
+  const write = formatWrite(state, index);
+  return { write, what: write && 'write' };
+}
 
 const onBecomingLeader = { group: 'On becoming leader' };
 
@@ -101,17 +114,30 @@ const followerRules = {
     if: 'an existing entry conflicts with a new one',
     do: 'delete the existing entry and all that follow it',
     priority: 2,
-    row: 'overwrite[s|] entries',
-    caption:
-      "{{node, Node}} deletes its conflicting entries from index {{first}} onward and stores {{from, node}}'s entries up to index {{last}}.",
+    row: { write: 'overwrite[s|] <{{write}}|entries>', other: 'overwrite[s|] entries' },
+    caption: {
+      by: 'what',
+      write:
+        "{{node, Node}} deletes its conflicting entries from index {{first}} onward, including {{write}}, and stores {{from, node}}'s entries.",
+      other:
+        "{{node, Node}} deletes its conflicting entries from index {{first}} onward and stores {{from, node}}'s entries up to index {{last}}.",
+    },
+    getValues: ({ before, values }) => describeEntry(before, values['first']),
   },
   AE6: {
     ...onEntries,
     do: 'append any entries not already in the log; persist the log, then reply',
     priority: 1,
-    row: 'append[s|] entries',
-    caption:
-      '{{node, Node}} stores the entries from the leader, {{from, node}}, up to index {{last}}.',
+    row: { write: 'store[s|] <{{write}}|entries>', other: 'append[s|] entries' },
+    caption: {
+      by: 'what',
+      write:
+        '{{node, Node}} stores {{write}} at index {{last}} and acknowledges it to {{from, node}}.',
+      many: '{{node, Node}} stores the entries from the leader, {{from, node}}, up to index {{last}}.',
+      other: '{{node, Node}} stores the entry from the leader, {{from, node}}, at index {{last}}.',
+    },
+    getValues: ({ before, after, values: { last } }) =>
+      last === getLastIndex(before.stable.log) + 1 ? describeEntry(after, last) : { what: 'many' },
   },
   AE7: {
     ...onEntries,
@@ -119,7 +145,12 @@ const followerRules = {
     if: 'min(leaderCommit, index of the last new entry) > commitIndex',
     lines: ['commitIndex := min(leaderCommit, index of the last new entry), if that is higher'],
     row: 'learn[s|] of a commit',
-    caption: '{{node, Node}} learns that the entries up to index {{index}} are committed.',
+    caption: {
+      by: 'what',
+      write: '{{node, Node}} learns that {{write}} is committed, and applies it too.',
+      other: '{{node, Node}} learns that the entries up to index {{index}} are committed.',
+    },
+    getValues: ({ after, values }) => describeEntry(after, values['index']),
   },
 } satisfies Rules;
 
@@ -202,9 +233,14 @@ const replyRules = {
       'if N > commitIndex and log[N].term = currentTerm:',
       '  commitIndex := N; apply the entries; notify all followers immediately',
     ],
-    row: 'commit[s|] <up to entry {{index}}|entries>',
+    row: {
+      write: 'commit[s|] <{{write}}|entries>',
+      other: 'commit[s|] <up to entry {{index}}|entries>',
+    },
     caption: {
       by: 'how',
+      write:
+        'A majority ({{majority}} of {{voters}}) has stored {{write}}, so {{node, node}} commits it, applies it and can now answer the client.',
       alone:
         '{{node, Node}} is the only voter, so entry {{index}} is committed as soon as it is on disk.',
       joint:
@@ -212,13 +248,17 @@ const replyRules = {
       other:
         'Entry {{index}} is stored on at least {{majority}} of {{voters}} voters, so {{node, node}} commits the log up to that entry.',
     },
-    getValues: ({ before, after, step }) => {
+    getValues: ({ before, after, step, values }) => {
       // Use the cluster configuration from before the step, because a commit can make the leader
       // append a new one in the same step.
       const { voters, old } = (step.message === null ? after : before).members;
       const isAlone = voters.length === 1 && voters[0] === step.node;
+      const write = formatWrite(after, values['index']);
+      // Only with an injected bug does a leader commit another term's write by counting.
+      const isOwnWrite = write !== null && values['entryTerm'] === after.stable.currentTerm;
       return {
-        how: old !== null ? 'joint' : isAlone ? 'alone' : 'many',
+        write,
+        how: old !== null ? 'joint' : isAlone ? 'alone' : isOwnWrite ? 'write' : 'many',
         voters: voters.length,
         majority: getMajoritySize(voters.length),
       };
@@ -249,9 +289,12 @@ const clientRequestRules = {
       '  send AppendEntries to all other servers immediately',
     ],
     priority: 1,
-    row: 'append[s|] <a request|requests>',
+    row: 'append[s|] <{{write}}|requests>',
     caption:
-      '{{node, Node}} appends the request to its log at index {{index}} in term {{term}} and starts replicating it.',
+      '{{node, Node}} appends {{write}} to its log at index {{index}} in term {{term}} and starts replicating it.',
+    getValues: ({ after, values }) => ({
+      write: formatWrite(after, values['index']) ?? 'the request',
+    }),
   },
   CR2: {
     ...onRequest,

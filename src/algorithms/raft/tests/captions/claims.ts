@@ -1,4 +1,5 @@
 /** Checks Raft's captions by their keys and values, against messages, votes and logs. */
+import { getListItem } from '../../../../lib/collections/persistentList';
 import {
   doesCaptionListMatchNodes,
   haveSameMembers,
@@ -67,6 +68,10 @@ function countVotes(at: Evidence, granted: boolean): number {
 }
 
 const getLastTerm = ({ stable }: RaftState): number => stable.log.chunks.at(-1)?.at(-1)?.term ?? 0;
+const readEntry = ({ stable }: RaftState, index: unknown): LogEntry | undefined =>
+  getListItem(stable.log, Number(index) - 1);
+const hasWrite = (state: RaftState, index: unknown, write: unknown): boolean =>
+  readEntry(state, index)?.command === JSON.stringify({ put: String(write).split('=') });
 const hasStored = ({ context }: Evidence, id: string, index: unknown): boolean =>
   (context.record.maxLogLength.get(id) ?? 0) >= Number(index);
 const repliesTo = (at: Evidence, type: string, fields: Evidence['message']): boolean =>
@@ -167,7 +172,7 @@ const electionChecks = createStepPhraseChecks<RaftState>({
     );
   },
   '*VR3.other': (at, { yes }) => countVotes(at, true) === yes && yes >= getQuorum(at),
-  '*VR3.other *VR4.other C1.other CQ1.other CQ2.other': (at, { voters }) =>
+  '*VR3.other *VR4.other C1.other C1.write CQ1.other CQ2.other': (at, { voters }) =>
     listVoters(at).length === voters,
   '*VR4.other': (at, { no, voters }) =>
     countVotes(at, false) === no &&
@@ -199,10 +204,18 @@ const logChecks = createStepPhraseChecks<RaftState>({
     message['prevIndex'] === prevIndex &&
     message['prevTerm'] === prevTerm &&
     found !== prevTerm,
-  'AE5 AE6': ({ after }, { last }) => after.stable.log.length >= Number(last),
-  'AE7 C1.alone C1.other': ({ after }, { index }) => after.commitIndex === index,
+  'AE5.write': ({ before, after }, { first, write }) =>
+    hasWrite(before, first, write) &&
+    readEntry(after, first)?.term !== readEntry(before, first)?.term,
+  'AE6.write': ({ after }, { last, write }) => hasWrite(after, last, write),
+  'AE6.write AE6.other': ({ before }, { last }) => before.stable.log.length + 1 === last,
+  'AE7.write C1.write': ({ after }, { index, write }) =>
+    hasWrite(after, index, write) && after.lastApplied === index,
+  'C1.write': ({ after }, { index }) => readEntry(after, index)?.term === after.stable.currentTerm,
+  'AE5.* AE6.*': ({ after }, { last }) => after.stable.log.length >= Number(last),
+  'AE7.* C1.alone C1.other C1.write': ({ after }, { index }) => after.commitIndex === index,
   // After a disk write, the caption belongs to a step without a message.
-  AE7: ({ step, message }, { index }) =>
+  'AE7.*': ({ step, message }, { index }) =>
     step.message === null || Number(message['leaderCommit']) >= Number(index),
   'AER2.rest AER2.news': (at, { index }) =>
     hasStored(at, at.from, index) && Number(index) >= (at.after.matchIndex[at.from] ?? 0),
@@ -211,10 +224,11 @@ const logChecks = createStepPhraseChecks<RaftState>({
   'AER3.true': ({ message }) => message['type'] === 'AppendEntriesReply',
   'AER3.false': ({ sendsTo, from }, { next }) =>
     sendsTo(from, 'AppendEntries', { prevIndex: Number(next) - 1 }),
-  'C1.alone C1.other': (at, { index }) =>
+  'C1.alone C1.other C1.write': (at, { index }) =>
     listVoters(at).filter((id) => hasStored(at, id, index)).length >= getQuorum(at),
-  'C1.other C2.other': (at, { majority }) => getQuorum(at) === majority,
-  CR1: ({ after }, { index }) => after.stable.log.length === index,
+  'C1.other C1.write C2.other': (at, { majority }) => getQuorum(at) === majority,
+  CR1: ({ after }, { index, write }) =>
+    after.stable.log.length === index && (write === 'the request' || hasWrite(after, index, write)),
   SN2: ({ getRecipients, from }, { index }) =>
     getRecipients('InstallSnapshot', { lastIndex: index }).join() === from,
   SN3: ({ before, after }, { index }) =>

@@ -2,6 +2,9 @@
 import type { ReactNode } from 'react';
 import { Fragment, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { MAX_NODES_FOR_FULL_LABELS } from '../../../../drawing/nodes/labelSizes';
+import { MAX_LOG_COLUMNS } from '../../../../drawing/nodes/logGridMarks';
 import { logGridTexts } from '../../../../i18n/en/logGrid';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import { hasRounds } from '../../../../narration/rounds/rounds';
@@ -18,25 +21,35 @@ registerUiTranslations(logGridTexts);
 /**
  * Shows the logs collapsed below `children`, until they matter: the scenario gives initial logs, or
  * the logs of the candidates diverge. They then open above `children` and stay there, so that the
- * panel does not jump back and forth during playback.
+ * panel does not jump back and forth during playback. The Log card replaces them, unless it leaves out
+ * entries or servers.
  */
 export function OverviewLogs({ children }: { readonly children: ReactNode }): ReactNode {
   const { t } = useTranslation();
-  const { session } = useApp();
+  const { session, stores } = useApp();
+  const showsCard = useStore(stores.view, (view) => view.showsLogCard);
   useSessionTick();
   const [isProminent, setProminent] = useState(() => hasInitialLogs(session));
   /** Whether the user opened or closed the section, or null if they did neither. */
   const [choice, setChoice] = useState<boolean | null>(null);
   const { world } = session;
   const grid = readLogGrid(session);
-  if (grid !== null && !isProminent && choice === null) {
+  if (grid !== null && !showsCard && !isProminent && choice === null) {
     const areCandidates = grid.rows.every(({ node }) => world.node(node).candidate);
     if (areCandidates && haveLogsDiverged(grid, world)) setProminent(true);
   }
-  const isOpen = choice ?? isProminent;
   const isExercise = hasRounds(session);
+  const isFirst = isProminent && (isExercise || !showsCard);
+  const isOpen = choice ?? isFirst;
+  const isOnCard =
+    showsCard &&
+    grid !== null &&
+    grid.lastIndex <= MAX_LOG_COLUMNS &&
+    grid.rows.length <= MAX_NODES_FOR_FULL_LABELS;
+  const hasOnlyVotes = isOnCard && !isExercise;
   const others = <Fragment key="others">{children}</Fragment>;
-  const logs = grid !== null && (grid.lastIndex > 0 || isOpen) && (
+  const isEmpty = hasOnlyVotes ? grid.rows.length < 2 : grid?.lastIndex === 0 && !isOpen;
+  const logs = grid !== null && !isEmpty && (
     <details key="logs" className="logs" open={isOpen}>
       <summary
         onClick={(event) => {
@@ -44,13 +57,13 @@ export function OverviewLogs({ children }: { readonly children: ReactNode }): Re
           setChoice(!isOpen);
         }}
       >
-        <h3>{t('logs.title')}</h3>
-        {!isOpen && <span>{t('logs.length', { count: grid.lastIndex })}</span>}
+        <h3>{t(hasOnlyVotes ? 'votes.title' : 'logs.title')}</h3>
+        {!isOpen && !hasOnlyVotes && <span>{t('logs.length', { count: grid.lastIndex })}</span>}
       </summary>
       {isOpen && isExercise && <ExerciseLogsAndVotes grid={grid} />}
-      {isOpen && !isExercise && <LogGridTable grid={grid} run={session} />}
+      {isOpen && !isExercise && !isOnCard && <LogGridTable grid={grid} run={session} />}
       {isOpen && !isExercise && grid.rows.length > 1 && <VotePredictionTable rows={grid.rows} />}
     </details>
   );
-  return isProminent ? [logs, others] : [others, logs];
+  return isFirst ? [logs, others] : [others, logs];
 }

@@ -39,9 +39,9 @@ function listCenters({ nodes }: StageScene, hasStore: boolean): readonly string[
   return hasStore ? centers.toSorted() : centers;
 }
 
-/** The bug banner and the log grid take space from the cluster, so scenes with and without them differ. */
-const describeCluster = ({ nodes, height, logs }: StageScene): string =>
-  `${nodes.map(({ id }) => id).join()} ${height} ${logs?.columns}`;
+/** The bug banner and the logs take space from the cluster, so scenes with and without them differ. */
+const describeCluster = ({ nodes, height, logs, hasLogCard }: StageScene): string =>
+  `${nodes.map(({ id }) => id).join()} ${height} ${logs?.columns} ${hasLogCard}`;
 
 it.each(await loadLessonCatalog())('$id keeps a large, steady picture', async ({ load }) => {
   const scenes = (await load()).scenes.map(playLessonScene);
