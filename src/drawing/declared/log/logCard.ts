@@ -56,7 +56,11 @@ function buildCell(server: ServerRow, cell: LogCell, box: Box, at: RowContext): 
   if (cell.kind !== 'entry') return { shapes: [], texts: [] };
   const { term, isCommitted } = cell;
   const style = { isBold: isCommitted, tone: isCommitted ? 'on-tint' : 'ink' } as const;
-  const shapes = [{ role: isCommitted ? 'committed' : 'entry', path, term }] as const;
+  // An uncommitted entry is translucent, and the leader's row must not change its color.
+  const shapes = [
+    { role: 'card', path },
+    { role: isCommitted ? 'committed' : 'entry', path, term },
+  ] as const;
   const write = (text: string, fontPx: number): StyledText => ({ text, fontPx, ...style });
   if (at.appliedWidth === 0)
     return { shapes, texts: stackTexts(box, center(write(cell.label, box.w > 30 ? 16 : 13))) };
@@ -91,10 +95,14 @@ function buildCells(server: ServerRow, row: Box, at: RowContext): readonly Recor
   const { lastIndex, commitIndex, snapshotIndex } = server;
   if (folded > 0 && lastIndex > 0) {
     const box = getBox(folded, 1);
-    const text = center(bold(snapshotIndex >= folded ? 'S' : '…', 14));
+    const snapshot = isOneLine ? [`S ${snapshotIndex}`] : ['snapshot', `to ${snapshotIndex}`];
+    const lines = (snapshotIndex > 0 ? snapshot : ['…']).map((text): StyledText => ({
+      ...center(plain(text, 13)),
+      tone: 'on-tint',
+    }));
     parts.push({
       shapes: [{ role: 'committed', path: buildBoxPath(box, 4), term: null }],
-      texts: stackTexts(box, { ...text, tone: 'on-tint' }),
+      texts: stackTexts(box, ...lines),
     });
   } else if (lastIndex > 0 && lastIndex < first) {
     const texts = stackTexts(getBox(first, last - first), plain(`ends at ${lastIndex}`));

@@ -44,7 +44,7 @@ type Needs = Pick<LogCardPlan, 'nameWidth' | 'hasWrites' | 'expected'> & {
 
 function placeBeside(needs: Needs, { width, height }: StageViewOptions): CardBoxes | null {
   const { rows, hasWrites, minWidth } = needs;
-  const most = width - MIN_CLUSTER.width - 2 * BORDER;
+  const most = width - MIN_CLUSTER.width - 3 * BORDER;
   const w = Math.min(most, Math.max(minWidth, Math.min(MAX_WIDTH, width / 2 - BORDER)));
   const getRowHeight = (writes: number): number =>
     (height - 2 * MARGIN - 3 * BORDER - BESIDE.heading - (writes + 1) * WRITE_ROW_HEIGHT) / rows;
@@ -61,7 +61,7 @@ function placeBeside(needs: Needs, { width, height }: StageViewOptions): CardBox
     (writeRows + 1) * WRITE_ROW_HEIGHT,
   ];
   const h = logHeight + writesHeight + 3 * BORDER;
-  const paper = { x: width - w - 2 * BORDER, y: (height - h) / 2, w: w + 2 * BORDER, h };
+  const paper = { x: width - w - 3 * BORDER, y: (height - h) / 2, w: w + 2 * BORDER, h };
   const box = { x: paper.x + BORDER, y: paper.y + BORDER, w, h: logHeight };
   return {
     log: { ...needs, box, headingHeight: BESIDE.heading, rowsHeight: rows * rowHeight },

@@ -320,8 +320,8 @@ function CaptionAndActions(): ReactNode {
       <Caption content={caption} />
       <div className="page__actions">
         <SectionBoundary name="faults">
-          <SendWriteButton />
           <FaultButtons offersRestart={caption.end?.remedy !== 'restart'} />
+          <SendWriteButton />
         </SectionBoundary>
         <SectionBoundary name="next">
           <NextStepPrompt end={caption.end} />
