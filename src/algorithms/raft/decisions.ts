@@ -83,15 +83,14 @@ function isAboutOneEntry(known: Known): boolean {
 
 function listReplyFacts(known: Known): DecisionFact[] {
   const { state, message } = known;
-  const success = { label: 'Success', message: message['success'] };
-  if (message['success'] !== true) return [compareTerms(known), success];
+  if (message['success'] !== true)
+    return [compareTerms(known), { label: 'Success', message: false }];
   const index = Number(message['matchIndex']);
   const holders = state.members.voters.filter((id) => getStoredIndex(known, id) >= index);
   return [
     compareTerms(known),
-    success,
-    { label: 'Stored up to index', message: index },
-    { label: 'That entry’s term', node: getTermAt(state.stable.log, index) },
+    { label: 'Stored up to', message: index },
+    { label: 'Entry’s term', node: getTermAt(state.stable.log, index) },
     { label: 'Copies so far', node: holders },
     countVoters(known),
   ];
@@ -211,7 +210,12 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
     ],
     outcomes: [
       { rules: ['AE7'], text: 'Accepts it and applies more entries' },
-      { rules: ['AE3'], unless: ['AE4', 'AE7'], text: 'Accepts it but applies nothing' },
+      {
+        rules: ['AE3'],
+        unless: ['AE4', 'AE7'],
+        explainedBy: 'AE7',
+        text: 'Accepts it but applies nothing',
+      },
       MISMATCH,
     ],
   },
@@ -229,7 +233,12 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
     listFacts: listReplyFacts,
     outcomes: [
       { rules: ['C1'], text: 'Commits and applies the entry' },
-      { rules: ['AER2'], unless: ['C1', 'C2'], text: 'Cannot commit: too few copies' },
+      {
+        rules: ['AER2'],
+        unless: ['C1', 'C2'],
+        explainedBy: 'C1',
+        text: 'Cannot commit: too few copies',
+      },
       { rules: ['C2'], text: 'Cannot commit, despite a majority' },
       { rules: ['AER3'], requires: lowersNextIndex, text: 'Lowers nextIndex and retries' },
     ],

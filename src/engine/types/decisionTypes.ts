@@ -33,6 +33,8 @@ export interface DecisionOutcome {
   /** It is the answer if the step applied one of these rules, and none of `unless`. */
   readonly rules: readonly string[];
   readonly unless?: readonly string[];
+  /** The rule to quote instead, if the point is that it did not apply. */
+  readonly explainedBy?: string;
   /** Separates outcomes that apply the same rule. */
   readonly requires?: (step: Step) => boolean;
 }

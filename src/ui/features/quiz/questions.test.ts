@@ -6,6 +6,7 @@ import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
 import { createSession } from '../../../session/createSession';
 import type { Session } from '../../../session/types';
 import type { Question } from './questions';
+import { explainOutcome } from '../rules/appliedRules';
 import { findTrigger, listConditions, listDecisions } from '../rules/decisions';
 import { findNextQuestion, findQuestionAt, listMatchingOutcomes } from './questions';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
@@ -156,6 +157,10 @@ it('asks about every outcome of replication in Figure 8', async () => {
     for (let next; (next = findNextQuestion(run, asked)); run.seekEvent(next.step.event.number + 1))
       asked.push(next);
     answers.push(...asked.map(({ outcome }) => outcome.text));
+    for (const { step, outcome } of asked.filter((one) =>
+      /^(Cannot c|C)ommit/.test(one.outcome.text),
+    ))
+      expect(JSON.stringify(explainOutcome(run, step, outcome)[0])).toContain('Commit rule');
   }
   expect(answers).toEqual(
     expect.arrayContaining([

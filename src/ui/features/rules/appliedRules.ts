@@ -100,9 +100,9 @@ export function explainRule(
 export function explainOutcome(
   run: RunView,
   step: Step,
-  { rules }: DecisionOutcome,
+  { rules, explainedBy }: DecisionOutcome,
 ): readonly RuleExplanation[] {
-  const decisive = listAppliedRuleIds(step).find((id) => rules.includes(id));
+  const decisive = explainedBy ?? listAppliedRuleIds(step).find((id) => rules.includes(id));
   const [first, main] = [explainRule(run, step, decisive), explainRule(run, step)];
   if (first === null) return [];
   const isAnother =
