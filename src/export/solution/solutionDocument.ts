@@ -346,7 +346,9 @@ export function buildSolutionElement(solution: WorkedSolution): SvgNode {
     const bar = `A bar marks an entry that the server knows to be ${logGridTexts[`logs.committed.${unit}`]}.`;
     addNote(section, `${logGridTexts[`logs.note.${unit}`]} ${bar}`);
   }
-  addAnswer(article, asked ? 'Totals of the run' : 'Answer', solution);
+  // The totals are those of the election, so they add nothing to a question about a run without one.
+  const hasElection = solution.answer.elections.length > 0 || solution.answer.total > 0;
+  if (!asked || hasElection) addAnswer(article, asked ? 'Totals of the run' : 'Answer', solution);
   return article;
 }
 

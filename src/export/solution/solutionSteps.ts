@@ -192,15 +192,22 @@ function isUneventful(
   );
 }
 
-/** Returns the last round with an election message, a command, or a claim to leadership that begins or ends. */
-function findLastElectionRound(run: RunView): number {
-  const { trace, commands, selfBeliefs } = run;
+/**
+ * Returns the last round with an election message, a command, or a claim to leadership that begins
+ * or ends. A run that has logs but no election is about those logs, so all of its messages count.
+ */
+function findLastToldRound(run: RunView): number {
+  const { trace, commands, selfBeliefs, scenario } = run;
+  const sends = listSends(run);
+  const isAboutLogs =
+    scenario.initial?.logs !== undefined &&
+    !sends.some(({ index }) => trace.isElectionMessage(index));
   let lastUs = Math.max(
     ...selfBeliefs.map(({ fromUs, toUs }) => toUs ?? fromUs),
     ...commands.map(({ outcome }) => outcome?.us ?? 0),
   );
-  for (const { index, sentUs, endedUs } of listSends(run)) {
-    if (trace.isElectionMessage(index)) lastUs = Math.max(lastUs, sentUs, endedUs);
+  for (const { index, sentUs, endedUs } of sends) {
+    if (isAboutLogs || trace.isElectionMessage(index)) lastUs = Math.max(lastUs, sentUs, endedUs);
   }
   return getRoundNumber(lastUs);
 }
@@ -230,7 +237,7 @@ export function listSolutionSteps(
       .filter((index) => !trace.isCopy(index))
       .map((index) => readMessage(run, index, isCounted(index)));
   const steps: Omit<SolutionStep, 'times'>[] = [];
-  const lastRound = findLastElectionRound(run);
+  const lastRound = findLastToldRound(run);
   let sends = 0;
   for (let number = 1; number <= lastRound; number++) {
     const round = summarizeRound(run, number, say, { maxLength: LONG_SUMMARY_LENGTH });

@@ -76,7 +76,7 @@ export function drawLeaderLogs(
   const term = (newest.at(-1) ?? 0) + Number(isNewTerm);
   return {
     logs: Object.fromEntries(ids.map((id) => [id, drawLog(id)])),
-    terms: Object.fromEntries(ids.map((id) => [id, term])),
+    terms: { [leader]: term },
   };
 }
 
