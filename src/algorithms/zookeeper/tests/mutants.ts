@@ -69,6 +69,10 @@ const ignoresCarefulSetting: LayerMutation = (part) => {
   return timers.reduce((changed, change) => change(changed), part);
 };
 
+const pollsAnyway = wrapTimerHandler('idle', (handle) => (s, ctx, key) => {
+  handle(s, overrideHandlerContext(ctx, { params: { ...ctx.params, watchOnly: false } }), key);
+});
+
 const expiresAtOnce = wrapTimerHandler('tick', (handle) => (state, ctx, key) => {
   const s = castLayerState<ServerState>(state);
   s.tracked = s.tracked.map((one, place) => (place === 0 ? { ...one, expireUs: ctx.now } : one));
@@ -135,6 +139,12 @@ export const mutants: readonly Mutant[] = [
     'Every candidate watches the first znode.',
     ['Z4'],
     watchesFirstZnode,
+  ),
+  createClientMutant(
+    'zookeeper-polls-anyway',
+    'A waiting candidate polls although “watchOnly” is on.',
+    ['Z9'],
+    pollsAnyway,
   ),
   createServerMutant(
     'zookeeper-expires-early',
