@@ -8,7 +8,7 @@ import { ExplanationPanel, SearchDialog, WhatIfPage } from '../support/counterex
 import { createBrokenLinks } from '../support/createBrokenLinks';
 import { EmbedPage } from '../support/embedPageObject';
 import { ErrorPage } from '../support/errorPageObject';
-import { ExerciseForm } from '../support/exercisePageObjects';
+import { ExerciseAttempt, ExerciseForm } from '../support/exercisePageObjects';
 import { CLUSTER_VIEW_FAULT, PAGE_FAULT } from '../support/failingSections';
 import {
   FaultEditor,
@@ -158,6 +158,15 @@ test('the dialogs and the embedded view have no violations', FULL, async ({ page
   await page.goto(/src="([^"]+)"/.exec(code)?.[1] ?? '');
   await expect(new EmbedPage(page).play).toBeVisible();
   await expectNoAxeViolations(page, 'embedded view');
+});
+
+test('the answer box of an exercise has no violations', FULL, async ({ page }) => {
+  const attempt = new ExerciseAttempt(await openRun(page, '#scenario=bully/tanenbaum'));
+  await attempt.chooseNode('6');
+  await attempt.next.click();
+  await attempt.enter(1);
+  await expect(attempt.feedback).toContainText('Hint');
+  await expectNoAxeViolations(page, 'a result, a question and its hint');
 });
 
 test('the exercise form and a comparison have no violations', FULL, async ({ page }) => {
