@@ -33,7 +33,7 @@ test('finds commands, and Enter runs the highlighted one', FULL, async ({ page }
       ['demo', /^Make your own demo/],
       ['lock', /^(?!n\d: Clock)/],
       ['CAP', /^Partition with Raft/],
-      ['state machine', /^Same log, same table/],
+      ['state machine', /^Same commands, same order/],
     ] as const) {
       await field.fill(typed);
       await expect(options.first()).toHaveText(first);

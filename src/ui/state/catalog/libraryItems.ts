@@ -170,6 +170,8 @@ function createLessonItem(lesson: LessonSummary, t: TFunction): LibraryLessonIte
     fields: {
       names: [...owners.flatMap(getSearchNames), t('library.lesson')],
       title: [title],
+      // Of an algorithm's lessons, the first goes by the algorithm's name.
+      aliases: id === algorithm ? [id] : [],
       topics: [
         ...new Set(scenes.flatMap((scene) => [scene.title, scene.part, ...listBoldTerms(scene)])),
       ],

@@ -33,7 +33,7 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
     /term:(safety|property)|duel|majority-lost|lesson:ring-highest-id/,
   ],
   ['Garcia-Molina', [], /^bully\/original-|lesson:bully/],
-  ['Ongaro', ['lesson:raft'], /^raft\//],
+  ['Ongaro', ['lesson:raft'], /^raft\/|lesson:raft-log/],
   ['Lamport', ['lesson:paxos'], /^paxos\//],
   ['Hirschberg-Sinclair', ['ring/doubling-probes'], /^ring\/|(lesson|practice):ring/],
   ['ZAB', ['lesson:zookeeper-fle'], /^zookeeper-fle\//],
@@ -45,7 +45,7 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   [
     'raft network split',
     ['raft/old-leader', 'lesson:raft'],
-    /register\/raft-split|^raft\/(?!split-vote)|term:partition|practice:raft-quorums/,
+    /register\/raft-split|^raft\/(?!split-vote)|term:partition|practice:raft-quorums|lesson:raft-log/,
   ],
   ['two leaders bully', ['bully/two-leaders'], /bully/],
   [
@@ -133,7 +133,7 @@ describe('library search', () => {
   it.for([
     ['bad leader', 'orchestrator/bad-leader'],
     ['rogue leader', 'orchestrator/bad-leader'],
-    ['state machine', 'Same log, same table', 'register/calm'],
+    ['state machine', 'Same commands, same order', 'register/calm'],
     ['CAP', 'register/raft-split'],
     ['nextIndex', 'raft/log-repair'],
     ['next index', 'raft/log-repair'],
