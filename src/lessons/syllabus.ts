@@ -145,6 +145,11 @@ export const SYLLABUS: readonly SyllabusUnit[] = [
       },
       { lesson: 'course/3-the-herd', summary: 'When every waiting client wakes up' },
       { lesson: 'chubby', summary: 'Google’s lock service', cover: 'A partitioned primary' },
+      {
+        lesson: 'etcd-single-key',
+        summary: 'One key holds the leader’s name',
+        cover: 'The leader crashes',
+      },
       { lesson: 'etcd', summary: 'The oldest key leads', cover: 'Split brain after a pause' },
       { lesson: 'consul', summary: 'A lock that is tied to a session', cover: 'Leader crash' },
       { lesson: 'kubernetes', summary: 'One record, renewed by its holder', cover: 'Leader crash' },

@@ -245,7 +245,11 @@ function buildAlgorithm(
     .filter(([, variant]) => !(isBaseShared && isEmpty(variant)))
     .map(([name, variant]) => [
       name,
-      { ...buildVariant({ ...shared, ...variant }), ...pickEngineOptions(variant) },
+      {
+        ...buildVariant({ ...shared, ...variant }),
+        ...pickEngineOptions(variant),
+        ...(variant.description !== undefined && { idea: variant.description }),
+      },
     ]);
   const hasChecks = shared.checks !== undefined || getElectionLayer(first.nodeKinds).infersStatus;
   return {

@@ -173,6 +173,7 @@ export type VariantDefinition = Partial<
     | 'about'
     | 'authority'
     | 'deriveParams'
+    | 'description'
     | 'electionMessages'
     | 'getParamWarnings'
     | 'heartbeats'

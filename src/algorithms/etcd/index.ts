@@ -1,19 +1,37 @@
 /**
- * etcd: a Raft-replicated store with leases, whose clients elect a leader by the creation order of
- * their keys. Start reading at `protocol/server.ts` and `protocol/layer.ts`. The README lists
+ * etcd: a Raft-replicated store with leases, whose clients elect a leader with a queue of keys or
+ * with a single key. Start reading at `protocol/server.ts` and `protocol/layer.ts`. The README lists
  * the guarantees and limits.
  */
 import { defineAlgorithm } from '../../sdk/defineAlgorithm';
+import type { VariantDefinition } from '../../sdk/types';
 import { findEmbeddedRaftLeader } from '../raft/embedded';
 import { listServers } from '../shared/raftStore/params';
-import { about } from './presentation/about';
+import { about, singleKeyAbout } from './presentation/about';
 import { presentation } from './presentation/index';
 import { rules } from './presentation/rules';
+import { presentation as singleKeyPresentation } from './presentation/singleKey/index';
+import { rules as singleKeyRules } from './presentation/singleKey/rules';
 import { findLeader } from './protocol/database';
-import { client } from './protocol/layer';
-import { electionMessages } from './protocol/messages';
-import { deriveParams, params } from './protocol/params';
+import { client, singleKeyClient } from './protocol/layer';
+import { electionMessages, singleKeyElectionMessages } from './protocol/messages';
+import { deriveParams, params, singleKeyParams } from './protocol/params';
 import { raft, server } from './protocol/server';
+import { singleKeyServer } from './protocol/singleKey/server';
+
+const singleKey: VariantDefinition = {
+  description:
+    'Each candidate tries to create the key “leader” with its own name and lease. One succeeds, and the others watch the key.',
+  about: singleKeyAbout,
+  params: singleKeyParams,
+  nodeKinds: {
+    candidate: { layers: { client: singleKeyClient } },
+    replica: { layers: { store: singleKeyServer }, embeds: raft, nodes: listServers },
+  },
+  electionMessages: singleKeyElectionMessages,
+  rules: singleKeyRules,
+  presentation: singleKeyPresentation,
+};
 
 export const algorithm = defineAlgorithm({
   id: 'etcd',
@@ -38,4 +56,5 @@ export const algorithm = defineAlgorithm({
   electionMessages,
   rules,
   presentation,
+  variants: { queue: {}, 'single-key': singleKey },
 });

@@ -2,7 +2,11 @@
 import type { LibraryListing } from '../../scenario/types';
 import { defineScenarios } from '../../sdk/defineScenarios';
 
-export const listing: LibraryListing = { names: ['CoreOS', 'clientv3'], essentials: ['typical'] };
+export const listing: LibraryListing = {
+  names: ['CoreOS', 'clientv3'],
+  variantNames: { 'single-key': ['leader key', 'compare-and-swap', 'CAS'] },
+  essentials: ['key-crash', 'typical'],
+};
 
 const base = {
   name: null,
@@ -14,7 +18,82 @@ const base = {
   params: { ttlMs: 3000, keepAliveMs: 1000 },
 };
 
-export const scenarios = defineScenarios(base, {
+const singleKeyBase = {
+  ...base,
+  params: { variant: 'single-key', serversReady: true, ttlMs: 3000 },
+};
+
+const singleKeyScenarios = defineScenarios(singleKeyBase, {
+  'key-crash': {
+    title: 'Leader key after a crash',
+    description:
+      'The key “leader” holds n1’s name. n1 crashes, and the key stays until its lease expires. Then both watchers try to create the key, and only the first succeeds.',
+    highlight: {
+      when: 'seated',
+      node: 'n2',
+      say: 'n2 created the key first, so n2 is the leader.',
+    },
+    scenario: { commands: [{ atMs: 1500, do: 'crash', node: 'leader' }] },
+  },
+  'key-resign': {
+    title: 'Leader key after a resignation',
+    description:
+      'n1 resigns by revoking its lease, which deletes the key. The watchers try again at once, without waiting for the lease to expire.',
+    highlight: {
+      when: 'seated',
+      node: 'n2',
+      say: 'n1 resigned, so n2 could create the key without waiting for a lease to expire.',
+    },
+    scenario: { commands: [{ atMs: 1500, do: 'act', node: 'leader', action: 'resign' }] },
+  },
+  'key-pause': {
+    title: 'Leader key during a pause',
+    description:
+      'n1 is paused and cannot renew its lease, so the key passes to n2. n1 believes it is the leader until it resumes and checks its lease.',
+    highlight: {
+      when: 'rivals',
+      node: 'n2',
+      say: 'The key now holds n2’s name, but the paused n1 still believes it is the leader.',
+    },
+    scenario: { commands: [{ atMs: 1500, do: 'pause', node: 'leader', forMs: 4500 }] },
+  },
+  'key-three-servers': {
+    title: 'Leader key on three servers',
+    description:
+      's3 is cut off from the other servers, and misses the change of leader from n1 to n2. n3 then asks every server for the key. s1 and s2 both return n2. s3 cannot confirm its copy with a majority, so it returns no name instead of the old one.',
+    highlight: {
+      when: 'applies',
+      rule: 'GT5',
+      node: 'n3',
+      say: 's1 and s2 both returned n2. s3 is cut off from the majority, so it returned no name.',
+    },
+    scenario: {
+      params: { replicas: 3 },
+      commands: [
+        { atMs: 500, do: 'cut', from: 's3', to: ['s1', 's2'] },
+        { atMs: 700, do: 'act', node: 'leader', action: 'resign' },
+        { atMs: 2500, do: 'act', node: 'n3', action: 'read' },
+      ],
+    },
+  },
+  'key-server-crash': {
+    title: 'Leader key after a server crash',
+    description:
+      'The Raft leader s1 crashes. The other servers have copies of the key, so they elect a new Raft leader and n1 stays the leader.',
+    highlight: {
+      when: 'applies',
+      rule: 'SV2',
+      afterMs: 1500,
+      say: 'The servers have a new Raft leader, and the key still holds n1’s name.',
+    },
+    scenario: {
+      params: { replicas: 3, ttlMs: 10_000 },
+      commands: [{ atMs: 1500, do: 'crash', node: 'store-leader' }],
+    },
+  },
+});
+
+const queueScenarios = defineScenarios(base, {
   typical: {
     title: 'Leader crash',
     description:
@@ -350,3 +429,5 @@ export const scenarios = defineScenarios(base, {
     },
   },
 });
+
+export const scenarios = [...queueScenarios, ...singleKeyScenarios];

@@ -8,6 +8,7 @@ import type { EmbeddedLayerSpec } from '../../engine/embeddedView';
 import type {
   ClientOperation,
   Context,
+  InitialState,
   LayerState,
   NodeEnv,
   NodeId,
@@ -23,12 +24,16 @@ import { membershipRules } from './presentation/rules/membership';
 import { readRules } from './presentation/rules/reads';
 import { snapshotRules } from './presentation/rules/snapshots';
 import { transferRules } from './presentation/rules/transfer';
-import { getInitialTermAndVote } from './protocol/initialCluster';
+import {
+  checkInitialTerms,
+  getInitialTermAndVote,
+  onInitialState,
+} from './protocol/initialCluster';
 import { layer } from './protocol/layer';
 import { getEntry, getLastIndex } from './protocol/log';
 import { MESSAGES } from './protocol/messages';
 import { resolveParams } from './protocol/params';
-import type { RaftParams, RaftState, Role } from './protocol/types';
+import type { Ctx, RaftParams, RaftState, Role } from './protocol/types';
 
 /**
  * Notifies the algorithm that embeds Raft of a change of role, term or leader. `leader` is null if
@@ -74,13 +79,36 @@ function runWithUpcalls(state: LayerState, ctx: Context, handle: () => void): nu
 const { onInitialState: _initial, onRequest: _request, actions: _actions, ...baseLayer } = layer;
 const { TimeoutNow: _transfer, InstallSnapshot: _snapshot, ...messages } = MESSAGES;
 
+/** With the host's parameter `serversReady`, the first server has already won the first term. */
+function getReadyState({ all, params }: Pick<NodeEnv, 'all' | 'params'>): InitialState | null {
+  const { serversReady } = params as { readonly serversReady?: boolean };
+  return serversReady === true ? { leader: all[0] ?? null, logs: {} } : null;
+}
+
+function start(s: LayerState, ctx: Context): void {
+  const ready = getReadyState(ctx);
+  if (ready === null) layer.onStart(s, ctx);
+  else onInitialState(s as RaftState, ready, ctx as Ctx);
+}
+
 const embeddedLayer: ProtocolLayer = {
   ...baseLayer,
   messages,
   timers: layer.timers.filter((name) => name !== 'transfer' && name !== 'lease'),
-  loadInitialDisk: (s: RaftState, initial, env: NodeEnv<RaftParams>) => {
-    Object.assign(s.stable, getInitialTermAndVote(initial, env, env.self));
+  loadInitialDisk: (s: RaftState, given, env: NodeEnv<RaftParams>) => {
+    const initial = given ?? getReadyState(env);
+    if (initial !== null) Object.assign(s.stable, getInitialTermAndVote(initial, env, env.self));
   },
+  checkInitialTerms: (initial, cluster: NodeEnv<RaftParams>) =>
+    getReadyState(cluster) === null
+      ? checkInitialTerms(initial, cluster)
+      : [
+          {
+            path: [initial.terms ? 'terms' : 'votedFor'],
+            problem: 'The parameter "serversReady" already sets the servers’ terms and votes.',
+            hint: 'Turn it off, or remove these.',
+          },
+        ],
   on: mapValues(
     layer.on,
     (handle): ProtocolLayer['on'][string] =>
@@ -94,7 +122,7 @@ const embeddedLayer: ProtocolLayer = {
         runWithUpcalls(s, ctx, () => handle(s, ctx, key)),
   ),
   calls: {
-    start: (s, _call, ctx) => runWithUpcalls(s, ctx, () => layer.onStart(s, ctx)),
+    start: (s, _call, ctx) => runWithUpcalls(s, ctx, () => start(s, ctx)),
     restart: (s, _call, ctx) => runWithUpcalls(s, ctx, () => layer.onRestart(s, ctx)),
     /** Appends a command and returns its log index, or null if this server is not the leader. */
     propose: (s, call, ctx) => {
@@ -154,13 +182,12 @@ export function readRaftLog(
 }
 
 /**
- * Raft rules that never apply when Raft is embedded in another algorithm. They cover initial state,
+ * Raft rules that never apply when Raft is embedded in another algorithm. They cover
  * leadership transfer, membership changes, log compaction, reads and leader leases.
  */
 const UNUSED_RULES = [
   // oxlint-disable-next-line conclave/no-restricted-syntax -- only membership in this list matters
   ...Object.keys({ ...transferRules, ...readRules, ...membershipRules, ...snapshotRules }),
-  'ST2',
   'CR2',
   'CR3',
   'LL1',

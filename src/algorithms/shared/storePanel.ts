@@ -79,7 +79,7 @@ function findOutage(
   return servers.some(hasQuorum) ? 'store.electing' : 'store.noQuorum';
 }
 
-function listStoreServers(world: WorldView): readonly NodeId[] {
+export function listStoreServers(world: WorldView): readonly NodeId[] {
   return world.ids.filter((id) => ['server', 'replica'].includes(world.node(id).kind));
 }
 

@@ -233,6 +233,8 @@ export function runScenariosCoveringAllRules(
     const replicated = { ...one, given: { ...one.given, replicas: 3 } };
     const commands = toCommandSpecs(SERVER_TWO_TERMS_BEHIND);
     runToCompletion(createFaultyRunSpec(replicated, 3, 'behind', { commands }), see);
+    for (const document of listBorrowedScenarios(one))
+      runToCompletion(createPresetRunSpec(one.whole, document), see);
   }
   for (const more of listParamVariations(one)) {
     for (const seed of ['s1']) runToCompletion(createFaultyRunSpec(more, 5, seed), see);
@@ -261,6 +263,19 @@ export function listVariantScenarios({
       ({ params }) =>
         selectAlgorithmVariant(baseAlgorithm, params as ScenarioParams | undefined) === algorithm,
     );
+}
+
+/** The variants of a service share its servers, so one can run the scenarios of the others that are valid for it. */
+function listBorrowedScenarios(one: VariantUnderTest): readonly object[] {
+  const own = listVariantScenarios(one);
+  return getAlgorithmPresets(one.whole)
+    .map(({ scenario }) => scenario as { readonly [key: string]: Json })
+    .filter((document) => !own.includes(document))
+    .map((document) => ({
+      ...document,
+      params: { ...(document['params'] as object), ...one.given },
+    }))
+    .filter((document) => validateScenario(document, one.whole, 'link').ok);
 }
 
 /**

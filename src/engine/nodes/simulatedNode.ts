@@ -352,7 +352,7 @@ export function createSimulatedNode(
     const part = kind.parts[name];
     if (part === undefined) throw new Error(`Kind ${of.kind} lists no part named ${name}`);
     const state = part.init(env);
-    if (spec.initial.state !== null) part.loadInitialDisk?.(state, spec.initial.state, env);
+    part.loadInitialDisk?.(state, spec.initial.state, env);
     return {
       name,
       part,

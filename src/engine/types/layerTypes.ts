@@ -256,9 +256,9 @@ export interface ProtocolLayer<
   >;
   /**
    * Sets the persistent state of an embedded layer before the run begins. Such a layer is started
-   * by its host, so it gets no `onInitialState` call.
+   * by its host, so it gets no `onInitialState` call. `initial` is null if the scenario sets none.
    */
-  readonly loadInitialDisk?: Method<[state: S, initial: InitialState, env: NodeEnv<P>]>;
+  readonly loadInitialDisk?: Method<[state: S, initial: InitialState | null, env: NodeEnv<P>]>;
   readonly on: {
     readonly [K in keyof M]: Method<[state: S, message: M[K], ctx: MessageContext<M, T, P>]>;
   };

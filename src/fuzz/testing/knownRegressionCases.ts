@@ -29,7 +29,7 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
     isPinned: true,
     was: 'retries multiplied until memory ran out',
   },
-  { algorithm: 'consul', seed: 42374340, was: 'K7 reported two leaders' },
+  { algorithm: 'consul', seed: 42374340, isPinned: true, was: 'K7 reported two leaders' },
   { algorithm: 'ring', seed: 129848326, isPinned: true, was: 'too many events at one instant' },
   {
     algorithm: 'ring',
@@ -49,10 +49,16 @@ export const FAILED_SEEDS: readonly FailedSeed[] = [
     isPinned: true,
     was: 'G2 ignored the messages of an earlier election',
   },
-  { algorithm: 'consul', seed: 573922323, was: 'R11 ignored how often the quorum is checked' },
+  {
+    algorithm: 'consul',
+    seed: 573922323,
+    isPinned: true,
+    was: 'R11 ignored how often the quorum is checked',
+  },
   {
     algorithm: 'consul',
     seed: 232506664,
+    isPinned: true,
     was: 'K3 missed a release that was applied with the destroy',
   },
   {

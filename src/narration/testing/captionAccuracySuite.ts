@@ -15,6 +15,7 @@ import {
   getAlgorithmPhraseChecks,
 } from './loadCaptionClaims';
 import { verifyTrialCaptions } from './verifyTrialCaptions';
+import { mapValues } from '../../lib/collections/mapValues';
 import { isDeepTestRun, listSeeds } from '../../lib/testing/testDepth';
 
 export function verifyCaptionsOfRandomRuns(
@@ -56,10 +57,15 @@ const RUNS = isDeepTestRun ? 200 : 15;
 const RUNS_WITH_LAYERS = isDeepTestRun ? 80 : 12;
 
 /** Removes the captions of embedded protocols, which are verified in those protocols' own tests. */
-function withoutEmbeddedSentences(algorithm: Algorithm): Algorithm {
-  const { presentation } = algorithm;
+function withoutEmbeddedSentences<A extends Partial<Algorithm>>(algorithm: A): A {
+  const { presentation, variants } = algorithm;
+  if (presentation === undefined) return algorithm;
   const own = Object.entries(presentation.sentences).filter(([rule]) => !rule.includes(':'));
-  return { ...algorithm, presentation: { ...presentation, sentences: Object.fromEntries(own) } };
+  return {
+    ...algorithm,
+    presentation: { ...presentation, sentences: Object.fromEntries(own) },
+    ...(variants && { variants: mapValues(variants, withoutEmbeddedSentences) }),
+  };
 }
 
 /** Random runs miss rare captions, so this compares the keys of the checks with the templates. */

@@ -18,7 +18,7 @@ const CATALOG: { readonly [group: string]: { readonly [id: string]: string } } =
   'Coordination services': {
     zookeeper: 'Clients queue, and the lowest znode leads',
     chubby: 'Clients compete for a lock',
-    etcd: 'The oldest leased key leads',
+    etcd: 'One key holds the leader’s name',
     consul: 'A session holds a key',
     kubernetes: 'A client keeps renewing a Lease',
   },
@@ -76,6 +76,8 @@ const OPENINGS: { readonly [id: string]: AlgorithmSetup['params'] } = {
   // Coordination services.
   zookeeper: { serversReady: true, watchOnly: true },
   chubby: { serversReady: true },
+  etcd: { serversReady: true },
+  consul: { serversReady: true },
 };
 
 /** Returns what choosing the entry writes into a scenario with realistic timing. */

@@ -17,6 +17,7 @@ export interface AlgorithmEntry extends AlgorithmSetup {
 
 const MENU_SETUPS: { readonly [algorithm: string]: Pick<AlgorithmEntry, 'params' | 'mixesIds'> } = {
   ring: { params: { variant: 'highest-id' }, mixesIds: true },
+  etcd: { params: { variant: 'single-key' } },
 };
 
 /** A scenario with these parameters has a name of its own. */

@@ -15,7 +15,7 @@ export const workload = defineWorkload({
   id: 'orchestrator',
   version: 1,
   description:
-    'Workers monitor and restart API servers, and the elected leader monitors the workers.',
+    'Workers monitor and restart API servers, and the elected leader monitors the workers. The API servers stand behind a load balancer, which is not modeled.',
   params,
   getParamWarnings,
   candidateLayer: worker,

@@ -5,6 +5,7 @@
 import type { PseudocodeRule, RuleConditionValues } from '../../../engine/protocol';
 import { toMs } from '../../../lib/milliseconds';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
+import { readyServerRule } from '../../shared/raftStore/presentation';
 import type { ClientState, Params, ServerState } from '../protocol/types';
 
 const SERVER = 'hashicorp/consul agent/consul/leader.go';
@@ -38,6 +39,7 @@ const onRenew = { group: 'On SessionRenew', source: TTL };
 const onQuery = { group: 'On Query{index}', source: QUERY };
 
 const serverRules = {
+  SV0: readyServerRule,
   SV1: {
     group: 'On server start',
     source: SERVER,

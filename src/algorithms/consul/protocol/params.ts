@@ -54,6 +54,7 @@ export const params = {
     ...STORE_PARAMS.replicas,
     help: 'The number of servers in the Consul cluster, usually 1, 3 or 5.',
   },
+  serversReady: STORE_PARAMS.serversReady,
   electionTimeoutMs: {
     ...STORE_PARAMS.electionTimeoutMs,
     default: [5000, 10_000],

@@ -12,6 +12,7 @@ import {
   createFollowerState,
   propose,
   startRaft,
+  startsReady,
   takeWaitingRequest,
 } from '../../shared/raftStore/server';
 import { EMPTY_DATABASE, EMPTY_LOCK_KEY, applyCommand } from './database';
@@ -33,8 +34,10 @@ type ServerContext = Context<Messages, ServerTimer, Params>;
 type RequestContext = MessageContext<Messages, ServerTimer, Params>;
 
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
-function start(call: 'start' | 'restart', ctx: ServerContext): void {
-  ctx.rule('SV1', { call });
+function start(s: ServerState, call: 'start' | 'restart', ctx: ServerContext): void {
+  // The log is empty, so nothing of the first term or before is left to apply.
+  if (startsReady(call, ctx)) s.appliedTerm = 1;
+  else ctx.rule('SV1', { call });
   startRaft(call, ctx);
 }
 
@@ -284,8 +287,8 @@ export const server = defineLayer({
     blocked: [],
     freeAt: null,
   }),
-  onStart: (_s, ctx) => start('start', ctx),
-  onRestart: (_s, ctx) => start('restart', ctx),
+  onStart: (s, ctx) => start(s, 'start', ctx),
+  onRestart: (s, ctx) => start(s, 'restart', ctx),
   onMessage: {
     SessionCreate: onSessionCreate,
     SessionRenew: onSessionRenew,

@@ -33,7 +33,7 @@ function losesWatch({ part, node, message, before, after, world }: Step): boolea
   );
 }
 
-export const about: About = {
+export const about = {
   assumptions: [
     'Leases require all clocks to run at nearly the same rate. The clocks do not need to be synchronized.',
     'A majority of the servers are up and connected, and their disks do not lose data.',
@@ -57,5 +57,13 @@ export const about: About = {
       text: 'In this simulation, a wiped server restarts under its old identity. A real etcd member that has lost its data must be removed from the cluster and added again.',
       appliesTo: didStepWipeLog,
     },
+  ],
+} satisfies About;
+
+export const singleKeyAbout: About = {
+  ...about,
+  differences: [
+    'In this simulation, a follower redirects clients to the Raft leader, and forwards only Get. A real etcd follower forwards every request.',
+    ...about.differences.slice(1),
   ],
 };

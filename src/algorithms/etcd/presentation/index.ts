@@ -4,6 +4,8 @@ import type {
   BlockingLease,
   LeaderlessExplanation,
   MessageStyle,
+  NodeBelief,
+  NodeDecoration,
   NodeId,
   TranslatablePhrase,
   WorldView,
@@ -25,12 +27,7 @@ import { STORE_RULE } from '../../shared/storePanel';
 import { getQueue, isInQueue } from '../protocol/database';
 import { raft } from '../protocol/server';
 import type { ClientState, Database, Params, ServerState } from '../protocol/types';
-import {
-  describeStore,
-  findLeaseDeadlines,
-  findServerLeaseExpiry,
-  getClientDecorations,
-} from './store';
+import { describeBelief, describeStore, findLeaseDeadlines, findServerLeaseExpiry } from './store';
 import { texts } from './texts';
 
 const styleWriteReply =
@@ -40,7 +37,9 @@ const styleWriteReply =
       ? { word: `word.${type}.yes`, initial, ...ANSWER }
       : { word: `word.${type}.no`, initial, ...REFUSAL };
 
-const messages: NonNullable<PresentationOptions['messages']> = {
+type MessageStyles = NonNullable<PresentationOptions['messages']>;
+
+export const commonMessages: MessageStyles = {
   LeaseGrant: { label: 'Request lease', initial: 'LG' },
   LeaseGrantReply: { label: 'Lease granted', initial: 'LGR', ...ANSWER },
   LeaseKeepAlive: { label: 'Keep-alive', initial: 'KA', ...ROUTINE },
@@ -50,6 +49,13 @@ const messages: NonNullable<PresentationOptions['messages']> = {
       : { initial: 'KAR', ...ROUTINE },
   LeaseRevoke: { label: 'Revoke lease', initial: 'LR' },
   LeaseRevokeReply: { label: 'Revoked', initial: 'LRR', ...ANSWER },
+  Watch: { label: 'Watch', initial: 'W' },
+  Deleted: { label: 'Key deleted', initial: 'D', shape: 'announce', color: 'lead' },
+  ...connectionMessages,
+};
+
+const messages: MessageStyles = {
+  ...commonMessages,
   Campaign: { label: 'Join queue', initial: 'C' },
   CampaignReply: ({ rev }) =>
     rev === 0
@@ -66,14 +72,11 @@ const messages: NonNullable<PresentationOptions['messages']> = {
   ProclaimReply: styleWriteReply('ProclaimReply', 'PR'),
   Resign: { label: 'Resign', initial: 'RS' },
   ResignReply: styleWriteReply('ResignReply', 'RSR'),
-  Watch: { label: 'Watch', initial: 'W' },
-  Deleted: { label: 'Key deleted', initial: 'D', shape: 'announce', color: 'lead' },
   Leader: ({ owner }) => {
     const style = { initial: 'L', shape: 'announce', color: 'quiet' } as const;
     if (owner === null) return { ...style, word: 'word.Leader.none' };
     return { ...style, carries: String(owner) };
   },
-  ...connectionMessages,
 };
 
 /**
@@ -115,7 +118,7 @@ function describeDroppedCandidate(world: WorldView, leader: NodeId): Translatabl
   return node === undefined ? null : { key: 'under.dropped', values: { leader, node } };
 }
 
-function describeSession({ lease, isDone }: ClientState): string | null {
+export function describeSession({ lease, isDone }: ClientState): string | null {
   if (lease === null) return null;
   return isDone ? 'ended (not noticed)' : 'active';
 }
@@ -149,20 +152,24 @@ function getServerVariables(s: ServerState): Variables {
   });
 }
 
-export const presentation: PresentationOptions = {
-  roles: {
-    outside: { label: 'not in the queue' },
-    campaigning: { label: 'joining or leaving the queue', glyph: 'hand' },
-    waiting: { label: 'in the queue' },
-    leader: { glyph: 'crown' },
-    ...serverRoles,
-  },
+export function createDecorations<S extends ClientState>(
+  describe: (s: S, world: WorldView, node: NodeId) => NodeBelief,
+) {
+  return (s: S, world: WorldView, node: NodeId): readonly NodeDecoration[] => {
+    if (world.node(node).kind === 'replica') return raft.decorations(world, node);
+    const found: NodeDecoration[] = [{ kind: 'belief', ...describe(s, world, node) }];
+    if (s.store !== null) found.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
+    if (s.before !== null) found.push({ kind: 'watchRow', row: String(s.before.rev) });
+    return found;
+  };
+}
+
+/** What both variants draw alike. */
+export const common = {
   kinds: {
     replica: { ...serverKind, variables: getServerVariables },
     candidate: { glyph: 'client' },
   },
-  grants: ['RangeReply'],
-  messages,
   routine: ({ type, ttl }) =>
     (type === 'LeaseKeepAlive' || type === 'LeaseKeepAliveReply') && ttl !== 0,
   timers: {
@@ -171,7 +178,6 @@ export const presentation: PresentationOptions = {
     renew: { label: 'keep-alive timer' },
     expiry: { label: 'lease check timer' },
   },
-  mainActions: { resign: 'any' },
   periods: ({ keepAliveUs, ttlUs, ttlLeastUs, checkUs, electionTimeoutUsMax }: Params) => ({
     routineUs: keepAliveUs,
     detectionUs: Math.max(ttlUs, ttlLeastUs) + checkUs + electionTimeoutUsMax,
@@ -179,18 +185,29 @@ export const presentation: PresentationOptions = {
   attemptWord: 'badge.revision',
   leadsBy: 'why.first',
   heldBy: findLingeringLease,
+  keyVariables: ['revision'],
+  summaryVariables: ['lease', 'rev', 'raft.currentTerm', 'raft.votedFor'],
+  centerText: STORE_RULE,
+  lease: findLeaseDeadlines,
+} satisfies PresentationOptions;
+
+export const presentation: PresentationOptions = {
+  ...common,
+  roles: {
+    outside: { label: 'not in the queue' },
+    campaigning: { label: 'joining or leaving the queue', glyph: 'hand' },
+    waiting: { label: 'in the queue' },
+    leader: { glyph: 'crown' },
+    ...serverRoles,
+  },
+  grants: ['RangeReply'],
+  messages,
+  mainActions: { resign: 'any' },
   mainSteps: ['LE1', 'EL3', 'EL6'],
   explainNoLeader: describePausedSuccessor,
   underLeader: describeDroppedCandidate,
   variables: getClientVariables,
-  keyVariables: ['revision'],
-  summaryVariables: ['lease', 'rev', 'raft.currentTerm', 'raft.votedFor'],
-  decorations: (state, world, node) =>
-    world.node(node).kind === 'replica'
-      ? raft.decorations(world, node)
-      : getClientDecorations(state as ClientState, world, node),
+  decorations: createDecorations(describeBelief),
   store: describeStore,
-  centerText: STORE_RULE,
-  lease: findLeaseDeadlines,
   texts,
 };

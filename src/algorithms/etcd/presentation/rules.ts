@@ -4,6 +4,7 @@
  */
 import { toMs } from '../../../lib/milliseconds';
 import type { TypedRuleTable } from '../../../sdk/ruleTable';
+import { readyServerRule } from '../../shared/raftStore/presentation';
 import { getQueueHead } from '../protocol/database';
 import type { ClientState, Params, ServerState } from '../protocol/types';
 
@@ -259,6 +260,7 @@ const onKeepAlive = { group: 'On LeaseKeepAlive', source: LESSOR };
 const onRequest = { group: 'On a client request', source: SERVER };
 
 const serverRules = {
+  SV0: readyServerRule,
   SV1: {
     group: 'On server start',
     source: SERVER,

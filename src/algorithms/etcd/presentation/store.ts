@@ -3,7 +3,6 @@ import type {
   Deadline,
   LeaseDeadlines,
   NodeBelief,
-  NodeDecoration,
   NodeId,
   RecordCardRow,
   StorePanel,
@@ -83,34 +82,25 @@ export function describeStore(world: WorldView): StorePanel {
   });
 }
 
-function describeBelief(s: ClientState, world: WorldView, node: NodeId): NodeBelief {
-  const database = findLatestDatabase<Database>(world) ?? EMPTY_DATABASE;
-  if (s.role === 'leader') {
-    const until = s.leaseEnd === null ? null : { untilUs: s.leaseEnd, clock: node };
-    return describeLeaderBelief(world.node(node), until && { until, wholeUs: s.leaseLengthUs }, {
-      isUngranted: isDeleted(database, s.rev),
-      canRenew: canReach(world, node, findLeadingServer(world)),
-    });
-  }
+/** Describes a candidate that believes it is the leader. */
+export function describeClaim(s: ClientState, world: WorldView, node: NodeId): NodeBelief {
+  const until = s.leaseEnd === null ? null : { untilUs: s.leaseEnd, clock: node };
+  return describeLeaderBelief(world.node(node), until && { until, wholeUs: s.leaseLengthUs }, {
+    isUngranted: isDeleted(findLatestDatabase<Database>(world) ?? EMPTY_DATABASE, s.rev),
+    canRenew: canReach(world, node, findLeadingServer(world)),
+  });
+}
+
+export function describeBelief(s: ClientState, world: WorldView, node: NodeId): NodeBelief {
+  if (s.role === 'leader') return describeClaim(s, world, node);
   if (isResigning(s)) return { note: { key: 'belief.resigns' } };
   if (s.rev === null) return { note: { key: s.lease === null ? 'belief.asks' : 'belief.creates' } };
   return describeQueuedBelief(
-    findPlace(database, s.rev),
+    findPlace(findLatestDatabase<Database>(world) ?? EMPTY_DATABASE, s.rev),
     s.before === null
       ? { key: 'belief.reads' }
       : { key: 'belief.watches', values: { rev: s.before.rev } },
   );
-}
-
-export function getClientDecorations(
-  s: ClientState,
-  world: WorldView,
-  node: NodeId,
-): readonly NodeDecoration[] {
-  const found: NodeDecoration[] = [{ kind: 'belief', ...describeBelief(s, world, node) }];
-  if (s.store !== null) found.push({ kind: 'tie', to: s.store, label: 'mark.tie' });
-  if (s.before !== null) found.push({ kind: 'watchRow', row: String(s.before.rev) });
-  return found;
 }
 
 export function findLeaseDeadlines(world: WorldView, node: NodeId): LeaseDeadlines | null {

@@ -5,6 +5,9 @@ import { storeTexts } from '../../shared/raftStore/presentation';
 export const texts: Texts = {
   ...storeTexts,
 
+  'variant.queue': 'Queue',
+  'variant.single-key': 'Single key',
+
   'word.LeaseKeepAliveReply': 'Renewed',
   'word.LeaseKeepAliveReply.gone': 'Lease not found',
   'word.CampaignReply': 'Queued',

@@ -22,7 +22,7 @@ import type { RewindableValue } from '../../../properties/rewindableState';
 import type { NodeTransition } from '../../../properties/stepAccessors';
 import type { FaultStats } from '../../../properties/types';
 import type { ClientState, KeepAliveReply, Params, RangeReply } from '../protocol/types';
-import { getClientTransition, getLocalTimeUs } from './stateAccessors';
+import { getClientTransition, getLocalTimeUs, isQueue } from './stateAccessors';
 
 /**
  * Returns the client that becomes the leader in this step and the RangeReply that caused it, or
@@ -39,6 +39,7 @@ function findNewLeader(
 
 export const leaderIsFirst = defineProperty({
   id: 'K9',
+  appliesTo: isQueue,
   isInternal: true,
   claim: 'A candidate becomes the leader only after etcd reports that no key precedes its own.',
   source: 'etcd: client/v3/concurrency/election.go and key.go, waitDeletes',
@@ -54,6 +55,7 @@ export const leaderIsFirst = defineProperty({
 
 export const leaderHasKey = defineProperty({
   id: 'K5',
+  appliesTo: isQueue,
   kind: 'IF',
   isInternal: true,
   claim: 'A candidate becomes the leader only after etcd confirms that its key still exists.',

@@ -12,6 +12,7 @@ import {
   stepsDownOnSessionEnd,
 } from './client';
 import { consistentDatabases, guardedWrites, noEarlyExpiry, queueOrder } from './server';
+import { keyIsNeverOverwritten, leaderHoldsKey, readsAreCurrent } from './singleKey';
 
 export const properties = [
   consistentDatabases,
@@ -23,5 +24,8 @@ export const properties = [
   singleLeader,
   stepsDownOnSessionEnd,
   leaderIsFirst,
+  keyIsNeverOverwritten,
+  leaderHoldsKey,
+  readsAreCurrent,
   ...adaptPropertiesToEmbeddedLayer(raft, createRaftEmbedding('replica')),
 ];

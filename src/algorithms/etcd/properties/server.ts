@@ -14,7 +14,7 @@ import { findSentMessages } from '../../../properties/stepAccessors';
 import type { NodeTransition } from '../../../properties/stepAccessors';
 import type { RaftState } from '../../raft/protocol/types';
 import type { Command, Database, KeepAliveReply, ServerState, WriteReply } from '../protocol/types';
-import { getLocalTimeUs, getServerTransition } from './stateAccessors';
+import { getLocalTimeUs, getServerTransition, isQueue } from './stateAccessors';
 
 /** Formats a database as one line for equality checks. */
 function serializeDatabase({ revision, keys, leases }: Database): string {
@@ -125,7 +125,7 @@ export const noEarlyExpiry = defineProperty({
 
 /** Returns the create revision of the first election key, or null if there is none. */
 function getHeadRevision({ keys }: Database): number | null {
-  return keys.find(({ key }) => key.startsWith('election/'))?.createRev ?? null;
+  return keys.find(({ key }) => key === 'leader' || key.startsWith('election/'))?.createRev ?? null;
 }
 
 export const queueOrder = defineProperty({
@@ -141,7 +141,7 @@ export const queueOrder = defineProperty({
     const previousHead = newest.now.head;
     newest.now = { applied: transition.after.applied, head: head ?? previousHead };
     if (head === null || head >= previousHead) return true;
-    return `key ${head} reached the front of the queue after the newer key ${previousHead}`;
+    return `key ${head} became the leader’s key after the newer key ${previousHead}`;
   },
 });
 
@@ -151,6 +151,7 @@ function hasKey({ keys }: Database, rev: number): boolean {
 
 export const guardedWrites = defineProperty({
   id: 'K4',
+  appliesTo: isQueue,
   claim: 'A candidate whose key has been deleted can no longer write as the leader.',
   source: 'etcd: client/v3/concurrency/election.go, Proclaim and Resign',
   holds(step) {

@@ -2,7 +2,13 @@
 import type { Micros, NodeId, Step } from '../../../engine/protocol';
 import { readNodeTransitionOfKind } from '../../../properties/stepAccessors';
 import type { NodeTransition } from '../../../properties/stepAccessors';
+import type { CheckerRunInfo } from '../../../properties/types';
 import type { ClientState, Params, ServerState } from '../protocol/types';
+
+export const isQueue = ({ params }: CheckerRunInfo): boolean =>
+  (params as Params).variant === 'queue';
+
+export const isSingleKey = (run: CheckerRunInfo): boolean => !isQueue(run);
 
 export const getServerTransition = (step: Step): NodeTransition<ServerState> | null =>
   readNodeTransitionOfKind(step, 'replica');

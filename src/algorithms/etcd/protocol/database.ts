@@ -4,10 +4,13 @@
  */
 import type { NodeId, WorldView } from '../../../engine/protocol';
 import { findLatestDatabase, findLeaderDuringOutage } from '../../shared/raftStore/server';
-import type { Command, Database, KeyValueEntry, ObservedLeader } from './types';
+import type { Command, Database, KeyValueEntry, Lease, ObservedLeader } from './types';
 
 /** The trailing slash keeps keys such as "electionist" out of the election. */
 const ELECTION_KEY_PREFIX = 'election/';
+
+/** The only key of the variant `single-key`. */
+export const LEADER_KEY = 'leader';
 
 export const EMPTY_DATABASE: Database = { revision: 0, lastLease: 0, leases: [], keys: [] };
 
@@ -15,9 +18,9 @@ function getKeyName(lease: number): string {
   return `${ELECTION_KEY_PREFIX}${lease.toString(16)}`;
 }
 
-/** Returns the keys under the election prefix, in creation order. */
+/** Returns the election's keys in creation order: those under the prefix, or only the key `leader`. */
 export function getQueue({ keys }: Database): readonly KeyValueEntry[] {
-  return keys.filter(({ key }) => key.startsWith(ELECTION_KEY_PREFIX));
+  return keys.filter(({ key }) => key === LEADER_KEY || key.startsWith(ELECTION_KEY_PREFIX));
 }
 
 /**
@@ -41,12 +44,17 @@ function findKeyByLease({ keys }: Database, lease: number): KeyValueEntry | unde
   return keys.find(({ key }) => key === name);
 }
 
+export function findLeaderKey({ keys }: Database): KeyValueEntry | null {
+  return keys.find(({ key }) => key === LEADER_KEY) ?? null;
+}
+
 export type Result =
+  | { readonly op: 'txn'; readonly succeeded: boolean; readonly key: KeyValueEntry | null }
   | { readonly op: 'grant'; readonly lease: number; readonly ttlUs: number }
   | { readonly op: 'create'; readonly rev: number; readonly value: string }
   | { readonly op: 'range'; readonly before: KeyValueEntry | null; readonly mine: boolean }
   | { readonly op: 'proclaim' | 'resign'; readonly done: boolean; readonly rev: number }
-  | { readonly op: 'close' | 'expire' };
+  | { readonly op: 'close' | 'expire' | 'get' };
 
 interface Outcome {
   readonly database: Database;
@@ -66,6 +74,10 @@ export function applyCommand(database: Database, command: Command): Outcome {
     }
     case 'create':
       return applyCreate(database, command.lease, command.value);
+    case 'txn':
+      return applyTxn(database, command.lease, command.value);
+    case 'get':
+      return { database, result: { op: 'get' } };
     case 'range': {
       const found = getQueue(database).findLast(({ createRev }) => createRev < command.rev) ?? null;
       const mine = findKeyByLease(database, command.lease)?.createRev === command.rev;
@@ -89,20 +101,24 @@ function applyCreate(database: Database, lease: number, value: string): Outcome 
     const rev = known?.createRev ?? 0;
     return { database, result: { op: 'create', rev, value: known?.value ?? '' } };
   }
+  const changed = addKey(database, getKeyName(lease), value, held);
+  return { database: changed, result: { op: 'create', rev: changed.revision, value } };
+}
+
+/** If createRev(leader) = 0, puts the key with the lease. Otherwise gets the key. */
+function applyTxn(database: Database, lease: number, value: string): Outcome {
+  const key = findLeaderKey(database);
+  const held = database.leases.find((one) => one.lease === lease);
+  if (key !== null || held === undefined)
+    return { database, result: { op: 'txn', succeeded: false, key } };
+  const changed = addKey(database, LEADER_KEY, value, held);
+  return { database: changed, result: { op: 'txn', succeeded: true, key: findLeaderKey(changed) } };
+}
+
+function addKey(database: Database, key: string, value: string, { lease, owner }: Lease): Database {
   const rev = database.revision + 1;
-  const key: KeyValueEntry = {
-    key: getKeyName(lease),
-    value,
-    createRev: rev,
-    modRev: rev,
-    version: 1,
-    lease,
-    owner: held.owner,
-  };
-  return {
-    database: { ...database, revision: rev, keys: [...database.keys, key] },
-    result: { op: 'create', rev, value },
-  };
+  const entry = { key, value, createRev: rev, modRev: rev, version: 1, lease, owner };
+  return { ...database, revision: rev, keys: [...database.keys, entry] };
 }
 
 /** Updates or deletes the key only if its create revision still matches. */

@@ -5,7 +5,7 @@
  */
 import type { Json } from '../../../engine/protocol';
 import { clearPendingRequest } from '../../shared/raftStore/client';
-import { beginRequest, isAwaited, replaceSession, send } from './session';
+import { beginRequest, closeSession, isAwaited, replaceSession, send, withdraw } from './session';
 import type {
   CampaignReply,
   ClientContext,
@@ -13,18 +13,10 @@ import type {
   Messages,
   RangeReply,
   ReplyContext,
-  RevokeReply,
   WriteReply,
 } from './types';
 
-/** Starts campaigning once the session's lease is granted. */
-export function joinElection(s: ClientState, ctx: ClientContext): void {
-  s.role = 'campaigning';
-  ctx.becomes('campaigning', 'session');
-  campaign(s, ctx);
-}
-
-function campaign(s: ClientState, ctx: ClientContext): void {
+export function campaign(s: ClientState, ctx: ClientContext): void {
   if (s.lease === null) return;
   ctx.rule('EL1');
   s.wanted ??= s.value === '' ? ctx.self : s.value;
@@ -124,12 +116,6 @@ function resign(s: ClientState, ctx: ClientContext): void {
   send(s, { type: 'Resign', number, lease, rev, value }, ctx);
 }
 
-function closeSession(s: ClientState, ctx: ClientContext): void {
-  if (s.lease === null) return;
-  const number = beginRequest(s, 'close', ctx);
-  send(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
-}
-
 export function resendPendingRequest(s: ClientState, ctx: ClientContext): void {
   switch (s.awaited?.what) {
     case 'create':
@@ -168,22 +154,6 @@ export function onResignReply(s: ClientState, m: WriteReply, ctx: ReplyContext):
   clearPendingRequest(s, ctx);
   s.rev = null;
   campaign(s, ctx);
-}
-
-/** The lease and its key are gone, so the client starts a new session. */
-export function onRevokeReply(s: ClientState, m: RevokeReply, ctx: ReplyContext): void {
-  if (!isAwaited(s, 'close', m.number)) return;
-  ctx.rule('DO3');
-  replaceSession(s, 'closed', ctx);
-}
-
-/** Stops leading or waiting. This must happen before the server is notified. */
-function withdraw(s: ClientState, why: string, ctx: ClientContext): void {
-  const wasLeader = s.role === 'leader';
-  s.role = 'campaigning';
-  s.before = null;
-  ctx.becomes('campaigning', why);
-  if (wasLeader) ctx.believes(null, null);
 }
 
 /** The client steps down before it sends Resign. */

@@ -5,8 +5,9 @@
  */
 import type { Micros, NodeId } from '../../../engine/protocol';
 import { clearPendingRequest, getNextServer, startClient } from '../../shared/raftStore/client';
-import { joinElection, resendPendingRequest } from './election';
+import * as queue from './election';
 import { isAwaited, markSessionDone, requestLease, send } from './session';
+import * as singleKey from './singleKey/election';
 import type {
   ClientContext,
   ClientState,
@@ -22,6 +23,9 @@ const KEEP_ALIVE_RETRY_US: Micros = 500_000;
 const EXPIRY_CHECK_INTERVAL_US: Micros = 1_000_000;
 /** How long the library waits for the first keep-alive reply, regardless of the TTL. */
 const FIRST_KEEP_ALIVE_TIMEOUT_US: Micros = 5_000_000;
+
+/** What each variant does with a session. */
+const ELECTIONS = { queue, 'single-key': singleKey };
 
 export function onStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('SE1');
@@ -41,7 +45,7 @@ export function onRequestTimeout(s: ClientState, ctx: ClientContext): void {
 function connect(s: ClientState, to: NodeId | null, ctx: ClientContext): void {
   s.store = to;
   if (s.awaited?.what === 'grant') requestLease(s, ctx);
-  else if (s.awaited !== null) resendPendingRequest(s, ctx);
+  else if (s.awaited !== null) ELECTIONS[ctx.params.variant].resendPendingRequest(s, ctx);
   if (s.isRenewing) sendKeepAlive(s, ctx);
   else if (s.before !== null) send(s, { type: 'Watch', rev: s.before.rev }, ctx);
 }
@@ -71,7 +75,9 @@ export function onGrantReply(s: ClientState, m: GrantReply, ctx: ReplyContext): 
   s.leaseLengthUs = m.ttl;
   s.looksFromUs ??= ctx.now;
   setLeaseDeadline(s, ctx.now + FIRST_KEEP_ALIVE_TIMEOUT_US, ctx);
-  joinElection(s, ctx);
+  s.role = 'campaigning';
+  ctx.becomes('campaigning', 'session');
+  ELECTIONS[ctx.params.variant].campaign(s, ctx);
   sendKeepAlive(s, ctx);
 }
 
@@ -108,7 +114,7 @@ function sendKeepAlive(s: ClientState, ctx: ClientContext): void {
   const waits = s.before?.rev ?? null;
   // Do not report the known leader while a request is pending, because the server already sends the
   // current leader in response to that request.
-  const seen = s.awaited === null ? (s.observed?.rev ?? 0) : null;
+  const seen = s.awaited === null && ctx.params.variant === 'queue' ? (s.observed?.rev ?? 0) : null;
   send(s, { type: 'LeaseKeepAlive', lease: s.lease, waits, seen }, ctx);
 }
 

@@ -30,6 +30,7 @@ export const params = {
     ...STORE_PARAMS.replicas,
     help: 'The number of servers in the etcd cluster, usually 1, 3 or 5.',
   },
+  serversReady: STORE_PARAMS.serversReady,
   electionTimeoutMs: {
     ...STORE_PARAMS.electionTimeoutMs,
     default: [1000, 2000],
@@ -86,6 +87,18 @@ export const params = {
   },
 } as const satisfies ParamDefinitions;
 
+const { checkKey: _checkKey, ...commonParams } = params;
+
+export const singleKeyParams = {
+  ...commonParams,
+  ttlMs: { ...params.ttlMs, default: 10_000, source: 'etcdctl lock: 10 s by default' },
+  careful: {
+    ...params.careful,
+    default: true,
+    source: 'etcd does not stop a leader whose lease has expired, so the application must',
+  },
+} as const satisfies ParamDefinitions;
+
 const SECOND_US = 1_000_000;
 
 export function deriveParams(own: ResolvedParams<typeof params>, given: ScenarioParams) {
@@ -93,6 +106,7 @@ export function deriveParams(own: ResolvedParams<typeof params>, given: Scenario
   const ttlLeastUs = Math.ceil((raft.electionTimeoutUsMin * 3) / 2 / SECOND_US) * SECOND_US;
   return {
     ...raft,
+    variant: given['variant'] === 'single-key' ? ('single-key' as const) : ('queue' as const),
     /** The shortest TTL that a server grants: 1.5 times the minimum election timeout, rounded up to whole seconds. */
     ttlLeastUs,
     keepAliveUs: own.keepAliveUs ?? Math.max(1, Math.floor(Math.max(own.ttlUs, ttlLeastUs) / 3)),

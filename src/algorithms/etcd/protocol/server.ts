@@ -12,6 +12,7 @@ import {
   createFollowerState,
   propose,
   startRaft,
+  startsReady,
   takeWaitingRequest,
 } from '../../shared/raftStore/server';
 import type { RequestId } from '../../shared/raftStore/server';
@@ -21,7 +22,6 @@ import { REPLIES, REQUESTS } from './messages';
 import type {
   ClientCommand,
   Command,
-  Database,
   LeaseExpiry,
   Messages,
   ObservedLeader,
@@ -29,12 +29,12 @@ import type {
   ServerState,
 } from './types';
 
-type ServerContext = Context<Messages, 'expiry', Params>;
-type RequestContext = MessageContext<Messages, 'expiry', Params>;
+export type ServerContext = Context<Messages, 'expiry', Params>;
+export type RequestContext = MessageContext<Messages, 'expiry', Params>;
 
 /** Only the Raft log survives a crash. All other state is rebuilt from it. */
 function start(call: 'start' | 'restart', ctx: ServerContext): void {
-  ctx.rule('SV1');
+  if (!startsReady(call, ctx)) ctx.rule('SV1');
   startRaft(call, ctx);
 }
 
@@ -83,7 +83,7 @@ type LoggedRequest = Pick<Messages['Proclaim'], 'number'> &
   Partial<Messages['Proclaim'] & Messages['LeaseGrant']>;
 
 /** Creates a handler that proposes a request to Raft. The reply follows once the command is applied. */
-function proposeAs(op: ClientCommand['op']) {
+export function proposeAs(op: ClientCommand['op']) {
   return (s: ServerState, m: LoggedRequest, ctx: RequestContext): void => {
     if (!ensureRaftLeader(s, ctx)) return;
     ctx.rule('SV5');
@@ -101,6 +101,8 @@ function proposeAs(op: ClientCommand['op']) {
  * reported.
  */
 function registerObserver(s: ServerState, seen: number | null, ctx: RequestContext): void {
+  // Observe belongs to the client library's election.
+  if (ctx.params.variant !== 'queue') return;
   const isKnown = s.observers.includes(ctx.from);
   if (!isKnown) s.observers = [...s.observers, ctx.from];
   const rev = getQueueHead(s.database)?.rev ?? 0;
@@ -113,23 +115,41 @@ function sendLeaderUpdate(s: ServerState, clients: readonly NodeId[], ctx: Serve
   for (const client of clients) ctx.send(client, { type: 'Leader', ...update });
 }
 
-/** Applies one committed Raft log entry. */
-function onApply(s: ServerState, entry: Readonly<ApplyEntryUpcall>, ctx: ServerContext): void {
+interface AppliedCommand {
+  readonly command: Command;
+  readonly result: Result;
+  /** True if this server replied to the command's client. */
+  readonly isAnswered: boolean;
+}
+
+/** Applies one committed Raft log entry. Returns null for a no-op. */
+export function applyEntry(
+  s: ServerState,
+  entry: Readonly<ApplyEntryUpcall>,
+  ctx: ServerContext,
+): AppliedCommand | null {
   s.applied += 1;
   ctx.rule('AP1');
-  if (entry.command === null) return;
+  if (entry.command === null) return null;
   const command = JSON.parse(entry.command) as Command;
   const previous = s.database;
   const { database, result } = applyCommand(previous, command);
   s.database = database;
-  if (s.role === 'leader') {
-    if (result.op === 'grant') {
-      s.expiries = [...s.expiries, createExpiry(result.lease, result.ttlUs, ctx.now)];
-    }
-    if (command.op !== 'expire' && takeWaitingRequest(s, command)) reply(command, result, ctx);
-  }
+  if (s.role === 'leader' && result.op === 'grant')
+    s.expiries = [...s.expiries, createExpiry(result.lease, result.ttlUs, ctx.now)];
+  const isAnswered = s.role === 'leader' && 'from' in command && takeWaitingRequest(s, command);
+  if (isAnswered) reply(command, result, ctx);
   if (ctx.when('LE2', database.leases.length < previous.leases.length)) handleRevokedLeases(s, ctx);
-  notifyWatchers(s, previous, ctx);
+  notifyWatchers(s, ctx);
+  return { command, result, isAnswered };
+}
+
+/** Also notifies all clients that observe the leader if the first key in the queue changed. */
+function onApply(s: ServerState, entry: Readonly<ApplyEntryUpcall>, ctx: ServerContext): void {
+  const previous = getQueueHead(s.database);
+  applyEntry(s, entry, ctx);
+  if (!hasLeaderChanged(previous, getQueueHead(s.database))) return;
+  if (ctx.when('OB1', s.observers.length > 0)) sendLeaderUpdate(s, s.observers, ctx);
 }
 
 function reply({ from: to, number }: RequestId, result: Result, ctx: ServerContext): void {
@@ -140,6 +160,11 @@ function reply({ from: to, number }: RequestId, result: Result, ctx: ServerConte
     }
     case 'create':
       return ctx.send(to, { type: 'CampaignReply', number, rev: result.rev, value: result.value });
+    case 'txn': {
+      const { createRev: rev = 0, lease = 0, value = '' } = result.key ?? {};
+      const { succeeded } = result;
+      return ctx.send(to, { type: 'TxnReply', number, succeeded, rev, lease, value });
+    }
     case 'range': {
       const { createRev: before = 0, owner = null } = result.before ?? {};
       return ctx.send(to, { type: 'RangeReply', number, before, owner, mine: result.mine });
@@ -151,6 +176,7 @@ function reply({ from: to, number }: RequestId, result: Result, ctx: ServerConte
     case 'close':
       return ctx.send(to, { type: 'LeaseRevokeReply', number });
     case 'expire':
+    case 'get':
       return;
   }
 }
@@ -167,18 +193,13 @@ function handleRevokedLeases(s: ServerState, ctx: ServerContext): void {
   s.parked = s.parked.filter((one) => !isGone(one.lease));
 }
 
-/**
- * Notifies the clients that watch a deleted key. If the first key in the election queue changed,
- * also notifies all clients that observe the leader.
- */
-function notifyWatchers(s: ServerState, previous: Database, ctx: ServerContext): void {
+/** Notifies the clients that watch a deleted key. */
+function notifyWatchers(s: ServerState, ctx: ServerContext): void {
   const woken = s.watchers.filter(({ rev }) => !isInQueue(s.database, rev));
   if (ctx.when('WA2', woken.length > 0)) {
     s.watchers = s.watchers.filter(({ rev }) => isInQueue(s.database, rev));
     for (const { client, rev } of woken) ctx.send(client, { type: 'Deleted', rev });
   }
-  if (!hasLeaderChanged(getQueueHead(previous), getQueueHead(s.database))) return;
-  if (ctx.when('OB1', s.observers.length > 0)) sendLeaderUpdate(s, s.observers, ctx);
 }
 
 /** True if the election leader or its value changed. */
@@ -240,14 +261,8 @@ function registerWatch(s: ServerState, rev: number, ctx: RequestContext): void {
 
 export const raft = embedRaft('replica');
 
-/** The layer above Raft. Client messages arrive in order, as on a gRPC stream. */
-export const server = defineLayer({
-  manualStatus: true,
-  messages: REQUESTS,
-  sends: REPLIES,
-  ordered: true,
-  wallClock: ({ wallClock }) => wallClock,
-  initialState: (env: NodeEnv<Params>): ServerState => ({
+export function createServerState(env: NodeEnv<Params>): ServerState {
+  return {
     ...createFollowerState(env.self),
     database: EMPTY_DATABASE,
     waiting: [],
@@ -255,20 +270,39 @@ export const server = defineLayer({
     parked: [],
     observers: [],
     watchers: [],
-  }),
-  onStart: (_s, ctx) => start('start', ctx),
-  onRestart: (_s, ctx) => start('restart', ctx),
+  };
+}
+
+/** What the server layers of both variants share. Client messages arrive in order, as on a gRPC stream. */
+export const commonServer = {
+  manualStatus: true,
+  ordered: true,
+  wallClock: ({ wallClock }: Params) => wallClock,
+  onStart: (_s: ServerState, ctx: ServerContext) => start('start', ctx),
+  onRestart: (_s: ServerState, ctx: ServerContext) => start('restart', ctx),
   onMessage: {
     LeaseGrant: proposeAs('grant'),
     LeaseKeepAlive: onKeepAlive,
     LeaseRevoke: proposeAs('close'),
-    Campaign: proposeAs('create'),
-    Range: proposeAs('range'),
-    Proclaim: proposeAs('proclaim'),
-    Resign: proposeAs('resign'),
     Watch: onWatch,
   },
   onTimer: { expiry: onExpiryCheck },
   failureTimer: null,
-  ups: { role: onRoleChange, apply: onApply },
+  ups: { role: onRoleChange },
+} as const;
+
+/** The layer above Raft in the variant `queue`. */
+export const server = defineLayer({
+  ...commonServer,
+  messages: REQUESTS,
+  sends: REPLIES,
+  initialState: createServerState,
+  onMessage: {
+    ...commonServer.onMessage,
+    Campaign: proposeAs('create'),
+    Range: proposeAs('range'),
+    Proclaim: proposeAs('proclaim'),
+    Resign: proposeAs('resign'),
+  },
+  ups: { ...commonServer.ups, apply: onApply },
 });

@@ -1,7 +1,14 @@
 /** What the client's lease and election handlers share: sending requests and ending a session. */
 import type { MessageOf } from '../../../engine/protocol';
 import { clearPendingRequest } from '../../shared/raftStore/client';
-import type { ClientContext, ClientState, PendingRequest, Requests } from './types';
+import type {
+  ClientContext,
+  ClientState,
+  PendingRequest,
+  ReplyContext,
+  Requests,
+  RevokeReply,
+} from './types';
 
 /**
  * Records a new pending request, starts its timeout and returns its number. The caller sends the
@@ -67,4 +74,26 @@ export function replaceSession(s: ClientState, why: string, ctx: ClientContext):
   s.role = 'outside';
   ctx.becomes('outside', why);
   requestLease(s, ctx);
+}
+
+export function closeSession(s: ClientState, ctx: ClientContext): void {
+  if (s.lease === null) return;
+  const number = beginRequest(s, 'close', ctx);
+  send(s, { type: 'LeaseRevoke', number, lease: s.lease }, ctx);
+}
+
+/** The lease and its key are gone, so the client starts a new session. */
+export function onRevokeReply(s: ClientState, m: RevokeReply, ctx: ReplyContext): void {
+  if (!isAwaited(s, 'close', m.number)) return;
+  ctx.rule('DO3');
+  replaceSession(s, 'closed', ctx);
+}
+
+/** Stops leading or waiting. This must happen before the server is notified. */
+export function withdraw(s: ClientState, why: string, ctx: ClientContext): void {
+  const wasLeader = s.role === 'leader';
+  s.role = 'campaigning';
+  s.before = null;
+  ctx.becomes('campaigning', why);
+  if (wasLeader) ctx.believes(null, null);
 }

@@ -2,12 +2,12 @@
 import type { Context, MessageContext, MessagesOf, Micros, NodeId } from '../../../engine/protocol';
 import type { SentRequest, StoreClientState } from '../../shared/raftStore/client';
 import type { RequestId, StoreServerState } from '../../shared/raftStore/server';
-import type { REPLIES, REQUESTS } from './messages';
+import type { REPLIES, REQUESTS, SINGLE_KEY_REPLIES, SINGLE_KEY_REQUESTS } from './messages';
 import type { Params } from './params';
 
 export type { Params };
 
-/** A key-value entry. An election key's name is the election prefix followed by its lease ID. */
+/** A key-value entry. Its name is `leader` or, in a queue, the election prefix followed by its lease ID. */
 export interface KeyValueEntry {
   readonly key: string;
   readonly value: string;
@@ -45,7 +45,7 @@ export interface Database {
 export type ClientCommand = RequestId &
   (
     | { readonly op: 'grant'; readonly ttlUs: Micros }
-    | { readonly op: 'create'; readonly lease: number; readonly value: string }
+    | { readonly op: 'create' | 'txn'; readonly lease: number; readonly value: string }
     | { readonly op: 'range'; readonly lease: number; readonly rev: number }
     | {
         readonly op: 'proclaim' | 'resign';
@@ -56,8 +56,20 @@ export type ClientCommand = RequestId &
     | { readonly op: 'close'; readonly lease: number }
   );
 
-/** The Raft leader itself proposes `expire`, to revoke leases that have expired. */
-export type Command = ClientCommand | { readonly op: 'expire'; readonly leases: readonly number[] };
+/** A client's read of the key `leader`. */
+export interface Read {
+  readonly client: NodeId;
+  readonly number: number;
+}
+
+/**
+ * The Raft leader itself proposes `expire`, to revoke leases that have expired. `get` marks the place
+ * in the log at which `server` answers a read.
+ */
+export type Command =
+  | ClientCommand
+  | { readonly op: 'expire'; readonly leases: readonly number[] }
+  | (Read & { readonly op: 'get'; readonly server: NodeId });
 
 /** When a lease was last renewed and when it expires, on the Raft leader's clock. */
 export interface LeaseExpiry {
@@ -76,6 +88,11 @@ export interface ServerState extends StoreServerState<Database> {
   /** Clients that are notified of each new election leader. */
   observers: readonly NodeId[];
   watchers: readonly { readonly client: NodeId; readonly rev: number }[];
+}
+
+export interface SingleKeyServerState extends ServerState {
+  /** The latest unanswered read of each client. */
+  reads: readonly Read[];
 }
 
 export interface PendingRequest extends SentRequest {
@@ -115,20 +132,31 @@ export interface ClientState extends StoreClientState<PendingRequest> {
   /** The value that the client wants to write, or null if the key already has it. */
   wanted: string | null;
   /**
-   * The key directly ahead of this client's in the election queue, which the client watches for
-   * deletion.
+   * The key that the client watches for deletion: the one directly ahead of its own in the queue,
+   * or the key `leader`.
    */
   before: { readonly rev: number; readonly owner: NodeId } | null;
   observed: ObservedLeader | null;
 }
 
-export type Requests = MessagesOf<typeof REQUESTS>;
-export type Messages = Requests & MessagesOf<typeof REPLIES>;
+export interface SingleKeyClientState extends ClientState {
+  /** The latest read from all servers, with the replies so far. */
+  read: {
+    readonly number: number;
+    readonly isOver: boolean;
+    readonly replies: readonly { readonly server: NodeId; readonly value: string }[];
+  } | null;
+}
+
+export type Requests = MessagesOf<typeof REQUESTS & typeof SINGLE_KEY_REQUESTS>;
+export type Messages = Requests & MessagesOf<typeof REPLIES & typeof SINGLE_KEY_REPLIES>;
 export type GrantReply = Messages['LeaseGrantReply'];
 export type KeepAliveReply = Messages['LeaseKeepAliveReply'];
 export type RevokeReply = Messages['LeaseRevokeReply'];
 export type CampaignReply = Messages['CampaignReply'];
 export type RangeReply = Messages['RangeReply'];
+export type TxnReply = Messages['TxnReply'];
+export type GetReply = Messages['GetReply'];
 export type WriteReply = Messages['ProclaimReply'];
 
 /** `answer` is the request timeout, `renew` sends the next keep-alive, and `leaseEnd` checks whether the lease has expired. */

@@ -56,4 +56,20 @@ export const goldenScenarios: readonly GoldenScenarioTemplate[] = [
     ],
     untilMs: 12_000,
   },
+  {
+    name: 'single key, three running replicas, loss and reads',
+    nodes: 4,
+    seed: '304',
+    disk: { writeMs: [1, 6] },
+    network: { delayMs: [2, 30], loss: 0.05, duplicate: 0.1 },
+    params: { ...SHORT_LEASES, variant: 'single-key', replicas: 3, serversReady: true },
+    commands: [
+      { atMs: 1000, do: 'crash', node: 'leader' },
+      { atMs: 1500, do: 'restart', node: 'crashed' },
+      { atMs: 5000, do: 'crash', node: 'store-leader' },
+      { atMs: 8000, do: 'act', node: 'leader', action: 'resign' },
+      { atMs: 9000, do: 'act', node: 'n2', action: 'read' },
+    ],
+    untilMs: 11_000,
+  },
 ];

@@ -3,7 +3,7 @@
  * sessions.
  */
 import type { Algorithm, ProtocolLayer } from '../../../engine/protocol';
-import type { ClientState, Params, ServerState } from '../protocol/types';
+import type { ClientState, Command, Params, ServerState } from '../protocol/types';
 import type { Mutant } from '../../../fuzz/mutation/types';
 import {
   castLayerState,
@@ -13,6 +13,7 @@ import {
   withMutatedLayer,
 } from '../../../fuzz/mutation/mutationHelpers';
 import type { LayerMutation } from '../../../fuzz/mutation/mutationHelpers';
+import { applyAlgorithmVariant } from '../../../engine/algorithmVariants';
 import { createMutantFactory } from '../../../fuzz/mutation/mutantFactories';
 
 const defineClientMutant = createMutantFactory('etcd');
@@ -41,6 +42,20 @@ function defineServerMutant(
     detectedBy: noticedBy,
     runWithBug: (algorithm, play) => play(withStore(algorithm, change)),
   };
+}
+
+function defineSingleKeyServerMutant(
+  id: string,
+  breaks: string,
+  detectedBy: readonly string[],
+  change: LayerMutation,
+): Mutant {
+  const runWithBug: Mutant['runWithBug'] = (algorithm, play) => {
+    const { kinds } = withStore(applyAlgorithmVariant(algorithm, 'single-key'), change);
+    const variants = { 'single-key': { ...algorithm.variants?.['single-key'], kinds } };
+    return play({ ...algorithm, variants });
+  };
+  return { id, of: 'etcd', breaks, detectedBy, runWithBug };
 }
 
 /** Wraps the handler that applies each log entry on a server. */
@@ -99,6 +114,21 @@ const acceptsAllGuardedWrites = onApply((handle) => (state, entry, ctx) => {
       },
     }),
   );
+});
+
+/** The transaction sees no key, so it always puts one. */
+const putsWithoutComparison = onApply((handle) => (state, entry, ctx) => {
+  const s = castLayerState<ServerState>(state);
+  const command = JSON.parse(String(entry['command'])) as Command | null;
+  if (command?.op === 'txn' && s.database.leases.some(({ lease }) => lease === command.lease))
+    s.database = { ...s.database, keys: [] };
+  handle(state, entry, ctx);
+});
+
+/** A restarted candidate takes the key of its previous run for its own. */
+const comparesName = wrapMessageHandler('TxnReply', (handle) => (state, m, ctx) => {
+  const { lease } = castLayerState<ClientState>(state);
+  handle(state, (m as { value?: string }).value === ctx.self ? { ...m, lease } : m, ctx);
 });
 
 const leadsWithoutRange = wrapMessageHandler('Deleted', (handle) => (state, m, ctx) => {
@@ -206,5 +236,18 @@ export const mutants: readonly Mutant[] = [
     'A leader ignores the expiry of its lease.',
     ['K8'],
     ignoresLeaseExpiry,
+  ),
+  defineSingleKeyServerMutant(
+    'etcd-put-without-comparison',
+    'The key “leader” is written without checking that it does not exist.',
+    ['K10'],
+    putsWithoutComparison,
+  ),
+  defineClientMutant(
+    'etcd-compares-name',
+    'A candidate leads if the key has its name, even with an earlier lease.',
+    ['K11'],
+    comparesName,
+    ['single-key'],
   ),
 ];

@@ -75,7 +75,7 @@ describe('presets of etcd', () => {
     const two = getAlgorithmPresets(algorithm).flatMap(({ id }) =>
       countMaxConcurrentLeaders(runPreset(id).to(14_000)) > 1 ? [id] : [],
     );
-    expect(two).toEqual(['pause', 'cut-off', 'just-too-late', 'fenced', 'drift']);
+    expect(two).toEqual(['pause', 'cut-off', 'just-too-late', 'fenced', 'drift', 'key-pause']);
   });
 
   it('cut-off: overlaps the old and new leaders for less than a second', () => {

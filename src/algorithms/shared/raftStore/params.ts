@@ -2,6 +2,7 @@
 import type { Micros } from '../../../engine/protocol';
 import { numberNodes } from '../../../sdk/nodeKinds';
 import type { NodeList } from '../../../sdk/nodeKinds';
+import { SERVERS_READY } from '../serversReady';
 
 /** Each store adds the defaults, help and sources in which it differs. */
 export const STORE_PARAMS = {
@@ -13,6 +14,7 @@ export const STORE_PARAMS = {
     label: 'Number of servers',
     source: 'chosen for simplicity; production clusters have 3 or 5 servers',
   },
+  serversReady: SERVERS_READY,
   electionTimeoutMs: {
     advanced: true,
     label: 'Raft election timeout',

@@ -1,8 +1,9 @@
 /** The styles and texts that the stores on Raft have in common. */
 import type { Json, Texts } from '../../../engine/protocol';
+import type { RuleDefinition } from '../../../sdk/ruleTable';
 import { listVariables } from '../../../sdk/styles';
 import type { Variables } from '../../../sdk/styles';
-import { storePanelTexts } from '../storePanel';
+import { listStoreServers, storePanelTexts } from '../storePanel';
 import type { StoreClientState } from './client';
 import type { StoreServerState } from './server';
 
@@ -22,6 +23,18 @@ export const connectionMessages = {
   NotLeader: { label: 'Not Raft leader', initial: 'NL', ...REFUSAL },
   Closed: { label: 'Connection closed', initial: 'CLD', ...REFUSAL },
 } as const;
+
+/** Rule SV0 of each store. */
+export const readyServerRule: RuleDefinition<StoreServerState> = {
+  group: 'On server start',
+  source: 'scenario',
+  if: 'the run begins with serversReady on',
+  do: 'start in term 1, with the first server as the Raft leader',
+  priority: 1,
+  row: '[is|are] already running',
+  caption: 'The service is already running, and {{leader, node}} handles the candidates’ requests.',
+  getValues: ({ step }) => ({ leader: listStoreServers(step.world)[0] ?? null }),
+};
 
 /** Lists the node's ID, which is the only variable that it stores outside Raft, and then the given values. */
 export function listNodeVariables(

@@ -2,7 +2,7 @@
  * What the servers of a store on Raft, such as etcd or Consul, have in common. They track the Raft leader, propose
  * requests as commands and remember which requests await a reply. Each store defines its own commands and messages.
  */
-import type { Context, LayerState, NodeId, WorldView } from '../../../engine/protocol';
+import type { Context, LayerState, MessageMap, NodeId, WorldView } from '../../../engine/protocol';
 
 /** Identifies the client request that a command answers once it is applied. */
 export interface RequestId {
@@ -34,6 +34,14 @@ const ROLE_NAMES = {
 
 export function createFollowerState(id: NodeId) {
   return { stable: { id }, role: 'follower', leader: null, term: 0, applied: 0 } as const;
+}
+
+/** True if the server begins the run in a cluster that has already elected its Raft leader. */
+export function startsReady(
+  call: 'start' | 'restart',
+  ctx: Pick<Context<MessageMap, string, { readonly serversReady: boolean }>, 'params' | 'when'>,
+): boolean {
+  return ctx.when('SV0', call === 'start' && ctx.params.serversReady);
 }
 
 export function startRaft(call: 'start' | 'restart', ctx: ServerContext): void {

@@ -14,7 +14,8 @@ import { measureOpening } from '../testing/measureOpening';
 const PAGE = new URL('../../../../docs/results/openings.md', import.meta.url);
 const MAX = { steps: 15, seconds: 20 };
 /** The entries that a class sees, which must keep to the limits. */
-const TAUGHT = menuGroups[0]!.algorithms.map(({ id }) => id);
+const MAIN = menuGroups[0]!.algorithms.map(({ id }) => id);
+const TAUGHT = [...MAIN, 'etcd'];
 const OTHER_SEEDS = ['1', '2', '3', '4', '5'];
 
 function formatRange(values: readonly number[]): string {
@@ -46,14 +47,15 @@ it.for(menuEntries)('opens $id', async (entry) => {
   if (process.env['SHOW_STEPS']) process.stdout.write(`${JSON.stringify(opening, null, 2)}\n`);
   expectDocumented(entry.name, [opening]);
   if (!TAUGHT.includes(entry.id)) return;
-  expect(opening.leftovers).toEqual([]);
+  // etcd's losers read the winner's name only after it has won, and must watch the key before the failover.
+  if (MAIN.includes(entry.id)) expect(opening.leftovers).toEqual([]);
   for (const { rows, seconds } of [opening.first, opening.failover]) {
     expect(rows.length, rows.join('\n')).toBeLessThanOrEqual(MAX.steps);
     expect(seconds ?? Infinity).toBeLessThanOrEqual(MAX.seconds);
   }
 });
 
-it.for(TAUGHT.map(getMenuEntry))(
+it.for(MAIN.map(getMenuEntry))(
   'reports other seeds of $id',
   { timeout: 120_000 },
   async (entry) => {

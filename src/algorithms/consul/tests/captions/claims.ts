@@ -4,9 +4,14 @@
  */
 import { mergePhraseChecks } from '../../../../narration/testing/captionClaimHelpers';
 import { createStepPhraseChecks, toUs } from '../../../shared/testing/createStepClaims';
+import type { RaftState } from '../../../raft/protocol/types';
 import type { ClientState, Params, ServerState } from '../../protocol/types';
 
 const serverChecks = createStepPhraseChecks<ServerState, Params>({
+  SV0: ({ kind, params, step, node }, { leader }) =>
+    kind === 'start' &&
+    params.serversReady &&
+    (step.world.part(node, 'raft') as RaftState).leaderHint === leader,
   'SV1.start': ({ kind }) => kind === 'start',
   'SV1.restart': ({ kind }) => kind === 'restart',
   SV2: ({ after, kind, nowUs, params }, { wholeMs }) =>

@@ -9,6 +9,7 @@ import {
   holdsForListedNodes,
   toUs,
 } from '../../../shared/testing/createStepClaims';
+import type { RaftState } from '../../../raft/protocol/types';
 import type { ClientState, Params, ServerState } from '../../protocol/types';
 
 type ServerEvidence = StepEvidence<ServerState, Params>;
@@ -19,6 +20,10 @@ const hasKey = ({ database }: ServerState, rev: unknown): boolean =>
   database.keys.some(({ createRev }) => createRev === rev);
 
 const serverChecks = createStepPhraseChecks<ServerState, Params>({
+  SV0: ({ kind, params, step, node }, { leader }) =>
+    kind === 'start' &&
+    params.serversReady &&
+    (step.world.part(node, 'raft') as RaftState).leaderHint === leader,
   SV2: ({
     after: {
       role,

@@ -9,6 +9,9 @@ import type { Scenario } from '../../../../scenario/types';
 import { runToEnd } from '../../../../session/runToEnd';
 import { loadProperties, getLoadedProperties } from '../../../../properties/registry';
 import type { PropertyResult } from '../../../../properties/types';
+import { applyAlgorithmVariant } from '../../../../engine/algorithmVariants';
+import { wrapMessageHandler } from '../../../../fuzz/mutation/mutationHelpers';
+import type { ServerState } from '../../protocol/types';
 import { getAlgorithmPresets } from '../../../../scenario/library/loadAlgorithmPresets';
 
 beforeAll(() => loadProperties('etcd'), 60_000);
@@ -51,12 +54,13 @@ function withChangedLayer(
   kind: string,
   name: string,
   change: (part: ProtocolLayer) => ProtocolLayer,
+  base: Algorithm = algorithm,
 ): Algorithm {
-  const node = algorithm.kinds[kind];
+  const node = base.kinds[kind];
   const part = node?.parts[name];
   if (node === undefined || part === undefined) throw new Error('Protocol layer not found');
   const parts = { ...node.parts, [name]: change(part) };
-  return { ...algorithm, kinds: { ...algorithm.kinds, [kind]: { ...node, parts } } };
+  return { ...base, kinds: { ...base.kinds, [kind]: { ...node, parts } } };
 }
 
 /** Returns a preset's scenario with optional parameter overrides. */
@@ -162,4 +166,17 @@ describe('bug detection', () => {
       verdict: 'holds',
     });
   });
+});
+
+it('K12: detects a cut-off server that answers a read from its own copy', () => {
+  const preset = getAlgorithmPresets(algorithm).find(({ id }) => id === 'key-three-servers')!;
+  const scenario = { ...(preset.scenario as unknown as Scenario), untilMs: 3000 };
+  const readsOwnCopy = wrapMessageHandler('Get', () => (state, m, ctx) => {
+    const { revision, keys } = (state as ServerState).database;
+    ctx.reply({ ...m, type: 'GetReply', revision, value: keys[0]?.value ?? '' } as never);
+  });
+  const singleKey = applyAlgorithmVariant(algorithm, 'single-key');
+  const broken = withChangedLayer('replica', 'store', readsOwnCopy, singleKey);
+  expect(checkProperties(scenario).get('K12')?.verdict).toBe('holds');
+  expect(checkProperties(scenario, broken).get('K12')?.verdict).toBe('bug');
 });
