@@ -48,7 +48,7 @@ export const plainRules: PlainRules<RaftParams> = {
           ids: ['AE4'],
         },
         {
-          text: '**If the check passes:** append the new entries. If one conflicts with yours (same index, different term), first delete yours and all after it.',
+          text: '**If the check passes:** append the entries you lack. Only if one conflicts (same index, different term), first delete yours and all after it.',
           ids: ['AE5', 'AE6'],
         },
         {
