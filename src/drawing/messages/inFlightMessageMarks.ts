@@ -132,7 +132,8 @@ function selectVisibleMessages(
     // A leader's heartbeat keeps its heart when it matters, such as the first after an election.
     const isPeriodic = isSignificant
       ? look.face.shape === 'routine' && look.face.color === 'lead'
-      : !isRoutineReply;
+      : !isRoutineReply &&
+        (look.routine || !run.algorithm.presentation.bookkeeping?.includes(look.type));
     const isHeartbeat = isPeriodic && !workloadMessages.includes(look.type);
     chosen.push({ flight, look, story: isSignificant, isHeartbeat, picked, bare: null });
   }

@@ -65,6 +65,21 @@ function findLockDelay(world: WorldView, master: NodeId | null): Countdown | nul
   return { until: { untilUs, clock: master }, wholeUs: (world.params as Params).lockDelayUs };
 }
 
+/** Says what the master has decided about the lock, until a majority has stored it. */
+function describeUncommitted(
+  committed: Database,
+  { holder, sessions }: Database,
+): Pick<RecordCardRow, 'value'> {
+  if (holder === committed.holder) return {};
+  const client = sessions.find(({ session }) => session === holder)?.client;
+  return {
+    value:
+      client === undefined
+        ? { key: 'store.freeing' }
+        : { key: 'store.granting', values: { client } },
+  };
+}
+
 export function describeStore(world: WorldView): StorePanel {
   const master = findActiveMaster(world)?.leader ?? null;
   const database = findCommittedDatabase(world);
@@ -76,7 +91,10 @@ export function describeStore(world: WorldView): StorePanel {
     if (until === null && isServing) return { value: DELETED_ROW.value };
     return describeExpiry(until, (world.params as Params).sessionLeaseUs);
   });
-  const lock = createLockRow(database, database.generation, findLockDelay(world, master));
+  const lock = {
+    ...createLockRow(database, database.generation, findLockDelay(world, master)),
+    ...(isServing && describeUncommitted(database, getReplica(world, master).stable.database)),
+  };
   return createStorePanel(world, 'Chubby', master, {
     ...LOCK_HEADINGS,
     rows: [createMasterRow(world, master), lock, ...sessions],

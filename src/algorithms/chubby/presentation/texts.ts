@@ -55,6 +55,8 @@ export const texts: Texts = {
   'store.rule.detail': 'Once the lock is free, the first request wins',
   'store.servers': '{{servers}} replicas',
   'store.generation': 'generation {{generation}}',
+  'store.granting': 'granting to {{client}}',
+  'store.freeing': 'being freed',
   'store.master': 'Master',
   'store.lease': 'by majority',
   'store.noLease': 'no lease',

@@ -1,5 +1,6 @@
 /** Tests a cell that is already up, and the command targets that tell its master from its primary. */
 import { expect, it } from 'vitest';
+import { describeStore } from '../presentation/store';
 import { runChubbyScenarioDocument } from './runScenario';
 
 const start = (rest: object = {}) =>
@@ -37,4 +38,21 @@ it.each([
   const commands = [{ atMs: 500, do: 'crash', node }];
   const { view } = start({ params: { clients }, initial: { leader: 'n1' }, commands }).to(500);
   expect(view.ids.filter((id) => !view.node(id).up)).toEqual([down]);
+});
+
+it('shows on the card what the master has decided but not yet committed', () => {
+  const run = start({
+    params: { serversReady: true, clients: 1, sessionLeaseMs: 1000 },
+    commands: [{ atMs: 200, do: 'crash', node: 'c1' }],
+  });
+  const values = new Set();
+  for (let ms = 1; ms < 3000; ms++)
+    values.add(describeStore(run.to(ms).view).card.rows.find(({ id }) => id === 'lock').value.key);
+  expect([...values].map((key) => key.replace('store.', ''))).toEqual([
+    'free',
+    'granting',
+    'heldBy',
+    'freeing',
+    'lockDelay.ended',
+  ]);
 });

@@ -189,3 +189,13 @@ describe.each(['zookeeper', 'etcd', 'consul', 'kubernetes', 'chubby'])(
     );
   },
 );
+
+it('draws no heart on a write that a service replicates only once', async () => {
+  const { run, draw } = await open(0, { algorithm: 'chubby', params: { serversReady: true } });
+  const hearts = new Map();
+  for (let ms = 1; ms < 100; ms += 3) {
+    run.seekUs(ms * 1000);
+    for (const { word, isHeartbeat } of draw().messages) hearts.set(word, isHeartbeat);
+  }
+  expect([hearts.get('RENEW'), hearts.get('WRITE')]).toEqual([true, false]);
+});
