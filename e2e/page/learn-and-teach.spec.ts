@@ -83,7 +83,7 @@ test(
     await expect(lesson.nextActivities, 'Back leads to the end of the lesson').toHaveCount(4);
     await lesson.exit.click();
 
-    await expect(learn.unit('Bully')).toContainText('1 of 4 done');
+    await expect(learn.unit('Bully')).toContainText('Completed');
     await expect(learn.nextCard).toContainText('Practice: Bully');
     await learn.openActivity('Bully', /^Textbook: Bully/);
     await new OverviewPanel(conclave).showAnswer.click();
@@ -92,12 +92,10 @@ test(
     await expect(learn.activity(/^Textbook: Bully.*, answer viewed$/)).toBeVisible();
     await expect(learn.nextCard).toContainText('Lab: Bully election');
 
-    await learn.activity('Lesson: The Bully algorithm, done').click();
+    await learn.activity('Lesson: The Bully algorithm').click();
     await expect(lesson.sceneList).toHaveText(/^1 of /);
     await lesson.exit.click();
-    await expect(learn.unit('Bully'), 'a second reading keeps it done').toContainText(
-      '2 of 4 done',
-    );
+    await expect(learn.unit('Bully'), 'a second reading keeps it done').toContainText('Completed');
   },
 );
 
@@ -121,7 +119,7 @@ test(
     await new OverviewPanel(conclave).showAnswer.click();
     await expect(new LessonPage(conclave).nextActivities.first()).toHaveText('Lab: Bully election');
     await setUrlFragment(page, '#learn');
-    await expect(learn.unit('Bully')).toContainText('1 of 4 done');
+    await expect(learn.unit('Bully')).toContainText('Started');
   },
 );
 

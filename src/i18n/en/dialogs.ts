@@ -9,6 +9,9 @@ export const dialogTexts = {
   'scorm.title': 'Export a SCORM package',
   'submit.title': 'Submit your work',
   'receipt.title': 'Homework submission',
+  'summary.title': 'Summary sheet',
+  'transfer.title': 'Continue on another device',
+  'merge.title': 'Progress from another device',
   'scenarios.title': 'Scenarios',
 
   'publish.title': 'Publish for your course',

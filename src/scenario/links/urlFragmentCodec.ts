@@ -29,7 +29,7 @@ export interface ShareLinkKind {
   /** The fragment's prefix, such as `#s=`. */
   readonly prefix: string;
   /** The noun used for the document in error messages. */
-  readonly of: 'scenario' | 'lesson' | 'submission';
+  readonly of: 'scenario' | 'lesson' | 'submission' | 'progress';
 }
 
 /** The `path` reported for problems with the link itself. */

@@ -17,6 +17,7 @@ export type StorageKey =
   | 'kept'
   | 'lessons'
   | 'practice'
+  | 'results'
   | 'latestActivity'
   | 'name'
   | 'courseSite'

@@ -5,7 +5,7 @@ import { formatShortLink, parseShortLink } from '../../scenario/links/shortLinks
 export type IndexView = 'learn' | 'practice' | 'teach' | 'grade';
 
 export type LessonRoute =
-  | { readonly kind: 'lesson' | 'lecture'; readonly id: string }
+  | { readonly kind: 'lesson' | 'lecture' | 'review'; readonly id: string }
   | { readonly kind: 'practice'; readonly id: string; readonly instance?: string | undefined }
   | { readonly kind: 'hostedLesson'; readonly path: string }
   | { readonly kind: 'lessonLink' | 'submission'; readonly fragment: string };
@@ -51,6 +51,7 @@ export function parseRoute(url: { hash: string; search?: string }): Route {
   }
   const view = /^#(learn|practice|teach|grade)=?(&|$)/.exec(hash)?.[1] as IndexView | undefined;
   if (view !== undefined) return { kind: 'index', view };
+  if (/^#review(=|$)/.test(hash)) return { kind: 'review', id: hash.slice(8) };
   if (hash === '#code') return { kind: 'code' };
   if (hash.startsWith('#l=')) return { kind: 'lessonLink', fragment: hash };
   if (hash.startsWith('#h=')) return { kind: 'submission', fragment: hash };
@@ -70,6 +71,8 @@ export function formatRoute(route: Route): string {
       return '#code';
     case 'index':
       return `#${route.view}`;
+    case 'review':
+      return `#review${route.id && '='}${route.id}`;
     case 'hostedLesson':
       return `?lesson=${encodeURIComponent(route.path)}`;
     case 'lessonLink':

@@ -40,6 +40,7 @@ function createLazyDialog<Name extends string>(
 }
 
 const { otherDialogs } = loaders;
+const loadProgressDialogs = () => import('../../pages/learn/study/ProgressDialogs');
 const ExerciseDialog = createLazyDialog(loaders.exercise, 'ExerciseDialog');
 const WhatIfDialog = createLazyComponent(async () => (await otherDialogs()).WhatIfDialog);
 const ShareDialog = createLazyComponent(async () => (await loaders.share()).ShareDialog);
@@ -52,6 +53,12 @@ export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
     () => import('../../pages/learn/homework/ReceiptDialog'),
     'ReceiptDialog',
   ),
+  summary: createLazyDialog(
+    () => import('../../pages/learn/study/SummarySheetDialog'),
+    'SummarySheetDialog',
+  ),
+  transfer: createLazyDialog(loadProgressDialogs, 'TransferDialog'),
+  merge: createLazyDialog(loadProgressDialogs, 'MergeDialog'),
   scorm: createLazyDialog(
     () => import('../../pages/teach/publishing/ScormExportDialog'),
     'ScormExportDialog',

@@ -43,9 +43,9 @@ export function savePresentationOnPageHide({ router }: App): void {
     const present = isPresenting();
     const sharing = getPresenterConnection();
     const { active } = getLessonStore(router.apps.learn).getState();
-    // A student's homework and practice are reopened from the URL.
+    // A student's homework, practice and review are reopened from the URL.
     const lesson =
-      active === null || isStudentHomework(active) || isPractice(active)
+      active === null || isStudentHomework(active) || isPractice(active) || active.instance?.review
         ? null
         : {
             id: active.id,

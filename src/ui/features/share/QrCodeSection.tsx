@@ -12,7 +12,7 @@ import { useGuide } from '../../state/context/appContext';
 const MAX_URL_LENGTH = 2953;
 const OPTIONS = { ecc: 'L', border: 4 } as const;
 
-function QrCode({ url }: { readonly url: string }): ReactNode {
+function QrPicture({ url }: { readonly url: string }): ReactNode {
   const { t } = useTranslation();
   const { size, data } = useMemo(() => encode(url, OPTIONS), [url]);
   const squares = data.flatMap((row, y) =>
@@ -38,6 +38,16 @@ function QrCode({ url }: { readonly url: string }): ReactNode {
   );
 }
 
+interface QrCodeProps {
+  readonly url: string;
+  /** Replaces a code that cannot hold the URL. */
+  readonly tooLong: string;
+}
+
+export function QrCode({ url, tooLong }: QrCodeProps): ReactNode {
+  return url.length > MAX_URL_LENGTH ? <p>{tooLong}</p> : <QrPicture url={url} />;
+}
+
 export function QrCodeSection({ url }: { readonly url: string }): ReactNode {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(useGuide(({ isProjected }) => isProjected));
@@ -50,8 +60,7 @@ export function QrCodeSection({ url }: { readonly url: string }): ReactNode {
       <summary>
         <h3>{t('site.qr')}</h3>
       </summary>
-      {isOpen &&
-        (url.length > MAX_URL_LENGTH ? <p>{t('site.qrTooLong')}</p> : <QrCode url={url} />)}
+      {isOpen && <QrCode url={url} tooLong={t('site.qrTooLong')} />}
     </details>
   );
 }

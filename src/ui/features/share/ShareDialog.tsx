@@ -1,7 +1,4 @@
-/**
- * The Share dialog: a share link to the current event, and the run as a file. If the browser blocks
- * copying, the link is selected so that the user can copy it.
- */
+/** The Share dialog: a share link to the current event, and the run as a file. */
 import { Download, GalleryThumbnails } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useState } from 'react';
@@ -17,10 +14,10 @@ import { Button } from '../../components/Button';
 import { FileButton } from '../../components/forms/FileInput';
 import { LazyBoundary } from '../../components/LazyBoundary';
 import { ErrorBoundary } from '../../components/ErrorBoundary';
-import { CopyField, useCopyField } from '../../components/forms/CopyField';
 import { ProblemList } from '../../components/ProblemList';
 import { EmbedSection } from './EmbedSection';
 import { useIsEditorOpen } from '../../state/context/currentMode';
+import { LinkField } from './LinkField';
 import { LinkReach } from './LinkReach';
 import { QrCodeSection } from './QrCodeSection';
 import { SavePageButton } from './SavePageButton';
@@ -94,25 +91,6 @@ export function ShareDialog({ programWarning, onOpenFile }: Props): ReactNode {
           <ActionButton action="toLesson" showLabel variant="outlined" />
         </div>
       </section>
-    </div>
-  );
-}
-
-function LinkField({ address }: { readonly address: string }): ReactNode {
-  const { t, i18n } = useTranslation();
-  const { field, button, isCopied, isBlocked } = useCopyField(address);
-  const length = address.length.toLocaleString(i18n.language);
-  return (
-    <div className="share__link">
-      <CopyField {...field} label={t('share.link')} />
-      <Button variant="primary" {...button}>
-        {isCopied ? t('share.copied') : t('share.copy')}
-      </Button>
-      <p className="note share__length" role="status">
-        {isBlocked
-          ? t('share.copyByHand')
-          : t('share.length', { count: address.length, replace: { count: length } })}
-      </p>
     </div>
   );
 }

@@ -16,6 +16,8 @@ export interface Activity extends Material {
   readonly minutes: number;
   /** The number of scenes, questions or tests. */
   readonly steps: number;
+  /** The `questionId` and the scene index of each question. Only lessons and practice have any. */
+  readonly questions: readonly { readonly id: string; readonly at: number }[];
 }
 
 export interface Topic {
@@ -44,11 +46,18 @@ const planned = SYLLABUS.flatMap(({ topics }) => topics);
 
 const roundUp = (minutes: number): number => Math.ceil(minutes / 5) * 5;
 
+/** The scenes of a pool are one question. */
+const listQuestions = (scenes: LessonCatalogEntry['scenes']): Activity['questions'] =>
+  scenes
+    .flatMap(({ ask, title, pool = title }, at) => (ask ? [{ id: pool, at }] : []))
+    .filter(({ id }, index, all) => all.findIndex((one) => one.id === id) === index);
+
 function toLessonActivity({ id, title, about, scenes }: LessonCatalogEntry): Activity {
   const texts = scenes.flatMap(({ say, ask, task }) => [say, ask?.text, task?.text]);
   const words = texts.join(' ').split(/\s+/).length;
   const minutes = roundUp(words / WORDS_PER_MINUTE + scenes.length * MINUTES.scene);
-  return { kind: 'lesson', id, title, about, minutes, steps: scenes.length };
+  const questions = listQuestions(scenes);
+  return { kind: 'lesson', id, title, about, minutes, steps: scenes.length, questions };
 }
 
 /** Returns the item that the topic names. An algorithm's lesson also gets its items that no topic names. */
@@ -67,19 +76,20 @@ function selectItems<T extends { readonly id: string; readonly algorithm: string
 function listLabs({ lab }: SyllabusTopic): readonly Activity[] {
   if (lab === undefined) return [];
   const { title, tests } = findAssignment(lab.id)!;
-  return [{ kind: 'assignment', ...lab, title, about: '', steps: tests.length }];
+  return [{ kind: 'assignment', ...lab, title, about: '', steps: tests.length, questions: [] }];
 }
 
 function toTopic(topic: SyllabusTopic): Topic {
   const lesson = toLessonActivity(lessons.find(({ id }) => id === topic.lesson)!);
   const practice = selectItems(templates, topic, 'practice').map(
-    ({ id, title, about, scenes: { length: steps } }): Activity => ({
+    ({ id, title, about, scenes }): Activity => ({
       kind: 'practice',
       id,
       title,
       about,
-      minutes: roundUp(steps * MINUTES.question),
-      steps,
+      minutes: roundUp(scenes.length * MINUTES.question),
+      steps: scenes.length,
+      questions: listQuestions(scenes),
     }),
   );
   const textbook = selectItems(exercises, topic, 'textbook').map(
@@ -90,6 +100,7 @@ function toTopic(topic: SyllabusTopic): Topic {
       about: `${citation!.author}, ${citation!.section}`,
       minutes: MINUTES.exercise,
       steps: 1,
+      questions: [],
     }),
   );
   return {

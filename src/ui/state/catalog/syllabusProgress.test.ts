@@ -1,9 +1,8 @@
 /** Tests that the syllabus has all built-in material, and what it offers next. */
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { afterAll, expect, it } from 'vitest';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
 import { formatShortLink, parseShortLink } from '../../../scenario/links/shortLinks';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
-import { completedInThisTab } from '../stores/completedActivities';
 import { markAsLatest } from '../stores/latestActivity';
 import { lessonProgressStore } from '../stores/lessonProgress';
 import { builtInLessons, practiceTopics } from './lessons.precomputed';
@@ -11,14 +10,12 @@ import { exampleScenarios } from './scenarios.precomputed';
 import {
   findActivityToContinue,
   findLessonToContinue,
-  getShareDone,
   listNextActivities,
   topics,
 } from './syllabusProgress';
 
 installFakeBrowser();
 const before = lessonProgressStore.getState();
-beforeAll(() => completedInThisTab.clear());
 afterAll(() => lessonProgressStore.setState(before));
 
 const activities = topics.flatMap((topic) => topic.activities);
@@ -75,10 +72,4 @@ it('goes on from the latest activity, whatever was left unfinished before it', (
     markAsLatest(latest);
     expect(findActivityToContinue()).toMatchObject(latest);
   }
-});
-
-it('counts an unfinished lesson by its scenes', () => {
-  const [first, second] = topics.map(({ lesson }) => ({ ...lesson, steps: 10 }));
-  lessonProgressStore.setState({ places: [finish(first!.id), { id: second!.id, at: 5, of: 10 }] });
-  expect(getShareDone([first!, second!])).toBe(0.75);
 });

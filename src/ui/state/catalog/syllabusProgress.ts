@@ -59,11 +59,3 @@ export function findActivityToContinue(): Activity | undefined {
   const isUnfinished = !isCompleted(latest) || (findOpenScene(latest) ?? 0) > 0;
   return isUnfinished ? latest : listNextActivities(latest)[0];
 }
-
-/** Returns a number from 0 to 1. An unfinished lesson counts by its scenes. */
-export function getShareDone(activities: readonly Activity[]): number {
-  const shares = activities.map((one) =>
-    isCompleted(one) ? 1 : (findOpenScene(one) ?? 0) / one.steps,
-  );
-  return shares.reduce((sum, share) => sum + share) / shares.length;
-}

@@ -16,7 +16,7 @@ import type { FrameLoop } from '../../lib/frameLoop';
 import type { RunOpenSaveApi } from './runOpenSaveApiTypes';
 import type { GestureState } from './gestureState';
 import type { RunStores } from '../stores/createRunStores';
-import type { Router } from './routerTypes';
+import type { HistoryEntry, Router } from './routerTypes';
 import type { Route } from '../../lib/route';
 import type { RunBranch } from '../../../session/commands/branchRun';
 import type { GuideOf } from '../stores/guideTypes';
@@ -32,7 +32,7 @@ export interface AppModeHandlers {
   /** Goes to a page, and to what it last had open. If the page is already shown, goes to its list. */
   readonly showPage: (page: PageId) => Promise<void>;
   /** Goes to a route, with a new history entry. */
-  readonly navigate: (route: Route) => Promise<void>;
+  readonly navigate: (route: Route, entry?: HistoryEntry) => Promise<void>;
   readonly resumeLesson: (app: App) => void;
   readonly openLessonEditor: (app: App, how: LessonEditorAction) => void;
   readonly togglePresentation: (app: App) => void;

@@ -1,7 +1,7 @@
 /** The interface through which features change what is shown. `app/router/createRouter.ts` implements it. */
 import type { StoreApi } from 'zustand/vanilla';
 import type { OpenCause } from '../modes/modeTransitions';
-import type { ActiveLesson, LessonInstance } from '../stores/lessonStore';
+import type { ActiveLesson, LessonInstance, ReviewPlan } from '../stores/lessonStore';
 import type { Branch } from '../stores/branchStore';
 import type { ReplacedRun } from '../stores/runViewSettingsStore';
 
@@ -26,6 +26,7 @@ export interface HistoryEntry {
   readonly at?: number;
   readonly practice?: Pick<ActiveLesson, 'at' | 'tried' | 'responses'> &
     Pick<LessonInstance, 'earlierResults' | 'misses'>;
+  readonly review?: Pick<ActiveLesson, 'tried' | 'responses'> & { readonly plan: ReviewPlan };
 }
 
 export interface Router<App> {

@@ -1,6 +1,6 @@
 /**
  * Stores the user's progress in each lesson on this device, most recent last. If storage is full or
- * blocked, progress lasts only until the page closes.
+ * blocked, progress lasts only until the tab closes.
  */
 import { createStore } from 'zustand/vanilla';
 import type { QuestionResponse } from '../../../lessons/types';
@@ -11,6 +11,7 @@ import {
   watchOtherTabs,
   writeLocalStorage,
 } from '../../lib/browserStorage';
+import { discardUnsavedWork, holdUnsavedWork, readUnsavedWork } from '../../lib/unsavedWork';
 
 /** Whether the first answer to each question was correct, keyed by scene index. */
 export type FirstAnswerCorrectness = { readonly [scene: number]: boolean };
@@ -123,18 +124,18 @@ function isCount(value: unknown): value is number {
   return Number.isInteger(value) && Number(value) >= 0;
 }
 
-/** The lessons whose latest progress storage refused. */
-const unsavedIds = new Set<string>();
+/** Returns the lessons whose latest progress storage refused. */
+const readUnsaved = (): readonly LessonProgress[] =>
+  parseLessonProgress(readUnsavedWork('lessons'));
 
 /** The answers that this tab last saved for each lesson, without those of other tabs. */
 const ownAnswers = new Map<string, FirstAnswerCorrectness>();
 
 /** Returns the stored progress, which other tabs write too, and this tab's unsaved progress. */
 function readProgress(): readonly LessonProgress[] {
-  return [
-    ...parseLessonProgress(readLocalStorage('lessons')).filter(({ id }) => !unsavedIds.has(id)),
-    ...lessonProgressStore.getState().places.filter(({ id }) => unsavedIds.has(id)),
-  ];
+  const unsaved = readUnsaved();
+  const stored = parseLessonProgress(readLocalStorage('lessons'));
+  return [...stored.filter(({ id }) => !unsaved.some((one) => one.id === id)), ...unsaved];
 }
 
 /** Keeps the store up to date, so that a lesson resumes where another tab left it. */
@@ -153,11 +154,12 @@ export function saveLessonProgress(progress: LessonProgress): void {
   const isRestarted = Object.keys(ownAnswers.get(id) ?? stored).some((scene) => !(scene in own));
   const tried = isRestarted ? own : { ...own, ...stored };
   ownAnswers.set(id, own);
-  const others = known.filter((place) => place.id !== id);
-  const places = [...others, { ...progress, tried }].slice(-MAX_LESSONS);
+  const addTo = (others: readonly LessonProgress[]): readonly LessonProgress[] =>
+    [...others.filter((place) => place.id !== id), { ...progress, tried }].slice(-MAX_LESSONS);
+  const places = addTo(known);
   if (Object.keys(own).length > 0) requestPersistentStorage();
-  if (writeLocalStorage('lessons', JSON.stringify(places))) unsavedIds.clear();
-  else unsavedIds.add(id);
+  if (writeLocalStorage('lessons', JSON.stringify(places))) discardUnsavedWork('lessons');
+  else holdUnsavedWork('lessons', JSON.stringify(addTo(readUnsaved())), false);
   lessonProgressStore.setState({ places });
 }
 

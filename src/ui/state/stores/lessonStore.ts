@@ -16,13 +16,32 @@ import type { StoredGuideLayer } from './guideTypes';
  */
 export type LessonScenePhase = 'opens' | 'stands' | 'plays' | 'seen' | 'failed';
 
-/** Where the played lesson came from, if it was drawn from a template or is homework. */
+/** All that is needed to build a review or a mixed test again. */
+export interface ReviewPlan {
+  /** A test gives no verdicts until it reaches `results`. */
+  readonly stage: 'missed' | 'test' | 'results';
+  readonly seed: string;
+  /** The key of each scene's question. */
+  readonly keys: readonly string[];
+}
+
+export interface Review {
+  readonly plan: ReviewPlan;
+  /** What each scene needs of the lesson or practice topic that it was taken from. */
+  readonly sources: readonly {
+    readonly isPractice: boolean;
+    readonly rules: readonly string[] | undefined;
+  }[];
+}
+
+/** Where the played lesson came from, if it was drawn from a template, is homework or is a review. */
 export interface LessonInstance {
   readonly template: LoadedLesson;
   /** The student's ID, or a random key. Null while homework waits for the student's ID. */
   readonly key: string | null;
   /** `preview` is homework as its author plays it: no ID is asked for, and nothing is stored. */
-  readonly purpose: 'lesson' | 'practice' | 'homework' | 'preview';
+  readonly purpose: 'lesson' | 'practice' | 'homework' | 'preview' | 'review';
+  readonly review?: Review;
   /** Whether the first answer was correct, for each question of the earlier practice instances. */
   readonly earlierResults?: readonly boolean[];
   /** The wrong first answers to the practice questions that are open for a second try. */

@@ -16,6 +16,7 @@ import { fetchHostedFile } from '../../../lib/offline/fetchHostedFile';
 import { isNotFoundResponse } from '../../../lib/offline/hostedFileCache';
 import { loadCatalogLesson, loadLecture, loadParsedLesson } from './openCatalogOrFileLesson';
 import { loadLessonInstance } from './openLessonInstance';
+import { loadReview } from './openReview';
 import { setLessonLocation } from './lessonMode';
 import { findPracticeProgress } from './practiceProgress';
 import { repairLessonPath } from '../../../../scenario/links/repairLink';
@@ -130,6 +131,8 @@ export async function loadLessonRoute(app: App, route: LessonRoute, url: string)
       return loadById(app, 'practice topic', route.id, practiceTopics, ({ id }) =>
         loadPractice(app, id, url, route.instance),
       );
+    case 'review':
+      return loadReview(app, route.id, url);
     case 'hostedLesson':
       return loadDocument(await fetchHostedLesson(repairLessonPath(route.path)));
     case 'lessonLink':

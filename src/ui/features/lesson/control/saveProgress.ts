@@ -1,4 +1,5 @@
 /** Stores the place and the answers of the open lesson. */
+import { listQuestions, recordResult, saveResults } from '../../../state/review/questionResults';
 import { markCompleted } from '../../../state/stores/completedActivities';
 import { markAsLatest } from '../../../state/stores/latestActivity';
 import { isBuiltInLesson, saveLessonProgress } from '../../../state/stores/lessonProgress';
@@ -6,12 +7,28 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 
 export type OpenedLesson = Pick<ActiveLesson, 'loaded' | 'instance' | 'id' | 'tried' | 'responses'>;
 
+const getKind = (instance: OpenedLesson['instance']): 'practice' | 'lesson' =>
+  instance?.purpose === 'practice' ? 'practice' : 'lesson';
+
+/** Adds the answer in scene `at` to the scores on Learn, if the question is a built-in one. */
+export function saveResult({ loaded, instance, id, tried }: OpenedLesson, at: number): void {
+  const key =
+    instance?.review?.plan.keys[at] ??
+    listQuestions({ kind: getKind(instance), id }).find(
+      (question) => question.id === loaded.scenes[at]?.questionId,
+    )?.key;
+  if (key !== undefined && tried[at] !== undefined) recordResult(key, tried[at]);
+}
+
 export function saveProgress(
   { loaded, instance, id, tried, responses }: OpenedLesson,
   at: number,
 ): void {
-  if (isBuiltInLesson(id))
-    markAsLatest({ kind: instance?.purpose === 'practice' ? 'practice' : 'lesson', id });
+  if (instance?.review) return;
+  if (isBuiltInLesson(id)) {
+    markAsLatest({ kind: getKind(instance), id });
+    saveResults();
+  }
   if (instance?.purpose === 'practice') {
     const isAnswered = loaded.lesson.scenes.every(({ ask }, index) => !ask || index in tried);
     if (isAnswered) markCompleted({ kind: 'practice', id });

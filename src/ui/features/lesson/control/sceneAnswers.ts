@@ -5,20 +5,22 @@ import type { App } from '../../../state/context/appContext';
 import type { SceneResponses } from '../../../state/stores/lessonProgress';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { isAwaitingAnswer, getLessonStore } from '../../../state/stores/lessonStore';
-import { saveProgress } from './saveProgress';
-import { isPractice, isStudentHomework, usesExerciseSheet } from './sceneDisplayRules';
+import { saveProgress, saveResult } from './saveProgress';
+import {
+  isPractice,
+  isStudentHomework,
+  isTestRunning,
+  usesExerciseSheet,
+} from './sceneDisplayRules';
 import { loadSceneRun } from './sceneRun';
 import { isPresenting } from '../../../state/stores/presentationStore';
 
 /** Returns the answer to show in a reopened scene. A presenter always gets the open question. */
-export function findEarlierResponse({
-  loaded,
-  responses,
-  at,
-}: ActiveLesson): QuestionResponse | null {
+export function findEarlierResponse(active: ActiveLesson): QuestionResponse | null {
+  const { loaded, responses, at } = active;
   const { ask, task } = loaded.lesson.scenes[at] ?? {};
   const response = responses[at];
-  if (!ask || task || isPresenting()) return null;
+  if (!ask || task || isPresenting() || isTestRunning(active)) return null;
   // The author may have changed the question since.
   if (response?.type !== getQuestionType(ask)) return null;
   return response.type === 'choice' && !ask.options?.[response.value] ? null : response;
@@ -58,6 +60,7 @@ export async function answerQuestion(app: App, response: QuestionResponse): Prom
       ? withMisses({ ...otherMisses, [active.at]: response })
       : { ...withMisses(otherMisses), responses, response, revealed: true };
   saveProgress(answered, active.questionIndex ?? active.at);
+  if (!(active.at in active.tried)) saveResult(answered, active.at);
   getLessonStore(app).setState({ active: answered });
   if (answered.response !== null && !usesExerciseSheet(answered)) await playPastQuestion(app);
 }

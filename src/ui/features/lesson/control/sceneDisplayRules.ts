@@ -13,6 +13,10 @@ export const isHomework = (active: Position): boolean =>
 
 export const isPractice = ({ instance }: Position): boolean => instance?.purpose === 'practice';
 
+/** True until the student asks for the results of a mixed test. */
+export const isTestRunning = ({ instance }: Position): boolean =>
+  instance?.review?.plan.stage === 'test';
+
 /** Returns the template's scene that the open scene's run comes from, which is the first of its parts. */
 export function findSourceScene({ loaded, instance, at }: Position): LessonScene | undefined {
   const title = loaded.lesson.scenes[at]?.title;
@@ -46,7 +50,9 @@ const isExercise = ({ loaded, at }: Position): boolean =>
 
 /** True if the scene is meant to be solved on paper, before its run plays. */
 function isPaperExercise(active: Position): boolean {
-  const isDrawn = findSourceScene(active)?.vary !== undefined;
+  const isDrawn =
+    active.instance?.review?.sources[active.at]?.isPractice ??
+    findSourceScene(active)?.vary !== undefined;
   return isDrawn || (isExercise(active) && (isHomework(active) || isPractice(active)));
 }
 

@@ -25,17 +25,20 @@ import { savePracticeProgress } from '../control/practiceProgress';
 import type { AttemptProps } from './RetryButton';
 import { RetryButton } from './RetryButton';
 import { useAttemptReport } from './useAttemptReport';
+import { ReviewEndScreen } from './ReviewEndScreen';
 import { SceneBody } from './SceneBody';
 import {
   isPractice,
   isSheetShown,
   isStillPicture,
+  isTestRunning,
   offersAnotherInstance,
   usesExerciseSheet,
 } from '../control/sceneDisplayRules';
 import { fillsPage } from '../control/sceneLayout';
 import { CheckAnswerButton } from './AnswerForm';
 import { LessonSceneQuestion } from './SceneQuestion';
+import { TestNavigation, TestQuestion } from './TestQuestion';
 import { useFocusOnNext, useLessonProgress } from './useLessonEffects';
 import { NextActivities } from '../../syllabus/NextActivities';
 import { getLessonStore } from '../../../state/stores/lessonStore';
@@ -75,6 +78,10 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
   const { loaded, at } = activeLesson;
   const scene = loaded.lesson.scenes[at];
   const isFullPage = fillsPage(activeLesson);
+  const review = activeLesson.instance?.review;
+  const isTest = isTestRunning(activeLesson);
+  const EndScreen = review ? ReviewEndScreen : LessonEndScreen;
+  const Navigation = isTest ? TestNavigation : LessonNavigation;
   return (
     <div
       ref={root}
@@ -86,18 +93,21 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
       data-full-page={isFullPage}
       onKeyDown={(event) => handleKeyDown(app, event)}
     >
-      <LessonHeader activeLesson={activeLesson} endTitle={t('lesson.end')}>
+      <LessonHeader
+        activeLesson={activeLesson}
+        endTitle={t(review ? `lesson.end.${review.plan.stage}` : 'lesson.end')}
+      >
         {isPractice(activeLesson) ? (
           <PracticeStatus activeLesson={activeLesson} />
         ) : (
-          !(scene ? scene.textOnly : isFullPage) && <ExploreControl />
+          !isTest && !(scene ? scene.textOnly : isFullPage) && <ExploreControl />
         )}
-        {!isScormPackage && (
+        {!isScormPackage && !isTest && (
           <ActionButton action="present" className="lesson__present" iconSize={18} />
         )}
       </LessonHeader>
       {scene === undefined ? (
-        <LessonEndScreen activeLesson={activeLesson} />
+        <EndScreen activeLesson={activeLesson} />
       ) : (
         <>
           {/* The focus stays on Next between steps, so nothing else would read the new text aloud. */}
@@ -111,14 +121,14 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
               <SceneBody
                 activeLesson={activeLesson}
                 report={report}
-                Question={LessonSceneQuestion}
+                Question={isTest ? TestQuestion : LessonSceneQuestion}
               />
             </div>
           </div>
           {isPracticeAnswered(activeLesson) && (
             <NextActivities after={{ kind: 'practice', id: activeLesson.id }} />
           )}
-          <LessonNavigation activeLesson={activeLesson} report={report} />
+          <Navigation activeLesson={activeLesson} report={report} />
         </>
       )}
     </div>

@@ -35,7 +35,9 @@ function scrollToRules(details: HTMLDetailsElement): void {
 
 export function EarlierRules({ activeLesson }: { readonly activeLesson: ActiveLesson }): ReactNode {
   const { t } = useTranslation();
-  const rules = activeLesson.loaded.lesson.scenes[findRulesScene(activeLesson)]?.rules;
+  const { loaded, instance, at } = activeLesson;
+  const { rules } =
+    instance?.review?.sources[at] ?? loaded.lesson.scenes[findRulesScene(activeLesson)] ?? {};
   if (rules === undefined) return null;
   return (
     <details

@@ -5,9 +5,11 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { MaterialKind } from '../../../../scenario/links/shortLinks';
 import type { Activity } from '../../../state/catalog/syllabus.precomputed';
+import type { Results } from '../../../state/review/questionResults';
 import { isCompleted } from '../../../state/stores/completedActivities';
 import { CopyLinkButton } from '../../../features/syllabus/CopyLinkButton';
 import { MaterialLink } from '../../../features/syllabus/MaterialLink';
+import { ActivityScore, hasScore } from './Scores';
 
 const ICONS: Readonly<Record<MaterialKind, LucideIcon>> = {
   lesson: Play,
@@ -27,7 +29,8 @@ interface ActivityLinkProps {
 /** Its name has the kind and the title, so it must show one of them. */
 export function ActivityLink({ activity, className, tip, children }: ActivityLinkProps): ReactNode {
   const { t } = useTranslation();
-  const isDone = isCompleted(activity);
+  // A score takes the place of the check mark.
+  const isDone = activity.questions.length === 0 && isCompleted(activity);
   // Nothing checks the answer to a textbook exercise, so it gets no check mark.
   const isViewed = isDone && activity.kind === 'scenario';
   const Icon = isViewed ? Eye : isDone ? Check : ICONS[activity.kind];
@@ -52,8 +55,11 @@ export function ActivityLink({ activity, className, tip, children }: ActivityLin
 
 export function ActivityList({
   activities,
+  results,
 }: {
   readonly activities: readonly Activity[];
+  /** If set, each activity shows its score. */
+  readonly results?: Results;
 }): ReactNode {
   const { t } = useTranslation();
   return (
@@ -70,6 +76,11 @@ export function ActivityList({
               {t(`learn.kind.${kind}`)}, {t('learn.minutes', { minutes })}
               {summary !== '' && `. ${summary}`}
             </p>
+            {results && hasScore(activity, results) && (
+              <p>
+                <ActivityScore activity={activity} results={results} />
+              </p>
+            )}
             <CopyLinkButton {...activity} />
           </li>
         );

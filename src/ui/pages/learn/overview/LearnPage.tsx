@@ -1,12 +1,22 @@
 /** The Learn page: where to continue, and beside it the syllabus or the practice topics. */
-import { ArrowLeft, ArrowRight, BookA, ChevronRight, Dices, PencilLine } from 'lucide-react';
+import {
+  ArrowLeft,
+  ArrowRight,
+  BookA,
+  ChevronRight,
+  Dices,
+  PencilLine,
+  Printer,
+  QrCode,
+} from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { useStore } from 'zustand';
 import { Button } from '../../../components/Button';
 import { CrownIcon } from '../../../components/CrownIcon';
 import { PageLink } from '../../../components/PageLink';
 import { listStepStates, StepProgress } from '../../../components/StepProgress';
+import { hasTemporaryStorage } from '../../../lib/detectHosting';
+import { isWorkAtRisk } from '../../../lib/unsavedWork';
 import { useDocumentTitle } from '../../../lib/useDocumentTitle';
 import type { Activity } from '../../../state/catalog/syllabus.precomputed';
 import { units } from '../../../state/catalog/syllabus.precomputed';
@@ -16,12 +26,17 @@ import {
   topics,
 } from '../../../state/catalog/syllabusProgress';
 import { useApp } from '../../../state/context/appContext';
+import type { Results } from '../../../state/review/questionResults';
+import type { DialogId } from '../../../state/stores/globalUiStore';
 import { pageStore } from '../../../state/stores/globalUiStore';
-import { lessonProgressStore } from '../../../state/stores/lessonProgress';
+import { isCompleted } from '../../../state/stores/completedActivities';
 import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
 import { ActivityList } from './ActivityList';
 import { IndexHeading } from '../../../features/syllabus/IndexHeading';
 import { MaterialLink } from '../../../features/syllabus/MaterialLink';
+import { useProgressLink } from '../study/useProgressLink';
+import { ReviewCard } from './ReviewCard';
+import { useResults } from './Scores';
 import { UnitList } from './UnitList';
 import './learn.css';
 
@@ -29,23 +44,48 @@ const isPractice = ({ kind }: { readonly kind: string }): boolean => kind === 'p
 
 export function LearnPage({ showsPractice }: { readonly showsPractice: boolean }): ReactNode {
   const { t } = useTranslation();
-  useStore(lessonProgressStore);
+  const results = useResults();
+  useProgressLink();
   useDocumentTitle(t(showsPractice ? 'button.practice' : 'page.learn'));
-  if (showsPractice) return <PracticeTopics />;
+  if (showsPractice) return <PracticeTopics results={results} />;
   const next = findActivityToContinue();
+  const offersReview = topics.some(({ activities }) =>
+    activities.some((one) => one.questions.length > 0 && isCompleted(one)),
+  );
+  const isInLesson = next !== undefined && (findOpenScene(next) ?? 0) > 0;
+  const isAtRisk = hasTemporaryStorage() || isWorkAtRisk('results');
   return (
     <div className="learn">
       <div className="learn__side">
         <IndexHeading title={t('learn.title')} intro={t('learn.intro')} />
-        {next === undefined ? <FinishedCard /> : <ContinueCard activity={next} />}
+        {offersReview && <ReviewCard results={results} isPrimary={!isInLesson} />}
+        {next === undefined ? (
+          <FinishedCard />
+        ) : (
+          <ContinueCard
+            activity={next}
+            isCompact={offersReview}
+            isPrimary={isInLesson || !offersReview}
+          />
+        )}
         <Tools />
+        <p className="learn__saved" data-at-risk={isAtRisk}>
+          {t(isAtRisk ? 'learn.unsaved' : 'learn.saved')}
+        </p>
       </div>
-      <UnitList next={next} />
+      <UnitList next={next} results={results} />
     </div>
   );
 }
 
-function ContinueCard({ activity }: { readonly activity: Activity }): ReactNode {
+interface ContinueCardProps {
+  readonly activity: Activity;
+  /** True below the Review card, which takes the place of the picture. */
+  readonly isCompact: boolean;
+  readonly isPrimary: boolean;
+}
+
+function ContinueCard({ activity, isCompact, isPrimary }: ContinueCardProps): ReactNode {
   const { t } = useTranslation();
   const { kind, title, minutes, steps } = activity;
   const topic = topics.find(({ activities }) => activities.includes(activity))!;
@@ -53,8 +93,8 @@ function ContinueCard({ activity }: { readonly activity: Activity }): ReactNode 
   const unit = units.findIndex((one) => one.topics.includes(topic)) + 1;
   const isNew = at === undefined && activity === topics[0]!.activities[0];
   return (
-    <section className="card learn__next" aria-labelledby="learn-next">
-      <Thumbnail kind="lesson" id={topic.lesson.id} />
+    <section className="card learn__next" data-compact={isCompact} aria-labelledby="learn-next">
+      {!isCompact && <Thumbnail kind="lesson" id={topic.lesson.id} />}
       <div>
         <p className="eyebrow">
           {at === undefined
@@ -62,11 +102,14 @@ function ContinueCard({ activity }: { readonly activity: Activity }): ReactNode 
             : t('learn.position', { unit, at: at + 1, of: steps })}
         </p>
         <h2 id="learn-next">{kind === 'lesson' ? title : t(`next.${kind}`, { title })}</h2>
-        {kind === 'lesson' && <StepProgress steps={listStepStates(at ?? 0, steps)} />}
+        {kind === 'lesson' && !isCompact && <StepProgress steps={listStepStates(at ?? 0, steps)} />}
       </div>
-      <MaterialLink to={activity} className="button button--primary">
+      <MaterialLink
+        to={activity}
+        className={`button button--${isPrimary ? 'primary' : 'outlined'}`}
+      >
         {t(isNew ? 'learn.start' : 'learn.continue')}
-        <ArrowRight size={18} aria-hidden />
+        {!isCompact && <ArrowRight size={18} aria-hidden />}
       </MaterialLink>
     </section>
   );
@@ -74,23 +117,10 @@ function ContinueCard({ activity }: { readonly activity: Activity }): ReactNode 
 
 function FinishedCard(): ReactNode {
   const { t } = useTranslation();
-  const { modes } = useApp();
   return (
-    <section className="card learn__next" aria-labelledby="learn-next">
-      <span className="thumbnail">
-        <CrownIcon />
-      </span>
-      <div>
-        <h2 id="learn-next">{t('learn.finished')}</h2>
-      </div>
-      <PageLink
-        to={{ kind: 'index', view: 'practice' }}
-        className="button button--primary"
-        onFollow={modes.navigate}
-      >
-        {t('learn.finishedNext')}
-        <ArrowRight size={18} aria-hidden />
-      </PageLink>
+    <section className="card learn__next" data-compact aria-labelledby="learn-next">
+      <h2 id="learn-next">{t('learn.finished')}</h2>
+      <CrownIcon />
     </section>
   );
 }
@@ -107,6 +137,15 @@ function Tools(): ReactNode {
       <ChevronRight size={16} aria-hidden />
     </>
   );
+  const renderDialogRow = (dialog: DialogId, ...row: Parameters<typeof renderRow>): ReactNode => (
+    <Button
+      className={`learn__${dialog}`}
+      label={row[1]}
+      onPress={() => pageStore.setState({ dialog })}
+    >
+      {renderRow(...row)}
+    </Button>
+  );
   return (
     <div className="learn__tools" role="group" aria-label={t('learn.tools')}>
       <PageLink
@@ -116,20 +155,15 @@ function Tools(): ReactNode {
       >
         {renderRow(Dices, t('button.practice'), t('learn.topics', { count }))}
       </PageLink>
-      <Button label={t('learn.solve')} onPress={() => pageStore.setState({ dialog: 'exercise' })}>
-        {renderRow(PencilLine, t('learn.solve'), t('learn.solveHint'))}
-      </Button>
-      <Button
-        label={t('button.glossary')}
-        onPress={() => pageStore.setState({ dialog: 'glossary' })}
-      >
-        {renderRow(BookA, t('button.glossary'))}
-      </Button>
+      {renderDialogRow('exercise', PencilLine, t('learn.solve'), t('learn.solveHint'))}
+      {renderDialogRow('summary', Printer, t('learn.summary'), t('learn.summaryHint'))}
+      {renderDialogRow('glossary', BookA, t('button.glossary'))}
+      {renderDialogRow('transfer', QrCode, t('learn.transfer'), t('learn.transferHint'))}
     </div>
   );
 }
 
-function PracticeTopics(): ReactNode {
+function PracticeTopics({ results }: { readonly results: Results }): ReactNode {
   const { t } = useTranslation();
   const { modes } = useApp();
   return (
@@ -146,7 +180,7 @@ function PracticeTopics(): ReactNode {
             activities.length > 0 && (
               <section key={title} className="card">
                 <h2>{title}</h2>
-                <ActivityList activities={activities} />
+                <ActivityList activities={activities} results={results} />
               </section>
             )
           );

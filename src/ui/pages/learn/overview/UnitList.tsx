@@ -1,42 +1,48 @@
 /** The units of the syllabus. The unit that Continue leads to starts open, except on a phone. */
 import { ChevronDown } from 'lucide-react';
-import type { CSSProperties, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useTranslation } from 'react-i18next';
 import { createStore, useStore } from 'zustand';
 import { Button } from '../../../components/Button';
-import { CrownIcon } from '../../../components/CrownIcon';
 import { isSmallPage } from '../../../lib/pageWidth';
 import type { Activity, Topic, Unit } from '../../../state/catalog/syllabus.precomputed';
 import { units } from '../../../state/catalog/syllabus.precomputed';
-import {
-  findOpenScene,
-  getShareDone,
-  listMainActivities,
-} from '../../../state/catalog/syllabusProgress';
+import { findOpenScene, listMainActivities } from '../../../state/catalog/syllabusProgress';
+import type { Results } from '../../../state/review/questionResults';
+import { getScore, isUnitStarted, listActivities } from '../../../state/review/scores';
 import { isCompleted } from '../../../state/stores/completedActivities';
 import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
 import { ActivityLink, ActivityList } from './ActivityList';
 import { CopyLinkButton } from '../../../features/syllabus/CopyLinkButton';
+import { ActivityScore, hasScore, ScoreBar } from './Scores';
 
 /** The units that the user has opened or closed, by title. They are the same on returning from a lesson. */
 const toggledStore = createStore<Readonly<Record<string, boolean>>>(() => ({}));
 
 const PARTS = [...new Set(units.map(({ part }) => part))];
 
-export function UnitList({ next }: { readonly next: Activity | undefined }): ReactNode {
+interface Props {
+  readonly next: Activity | undefined;
+  readonly results: Results;
+}
+
+export function UnitList(props: Props): ReactNode {
   const { t } = useTranslation();
   return (
     <div className="units" role="group" aria-label={t('learn.units')}>
-      {PARTS.map((part) => (
+      {PARTS.map((part, index) => (
         <section key={part}>
-          <h2 className="eyebrow">{part}</h2>
+          <div className="units__head">
+            <h2 className="eyebrow">{part}</h2>
+            {index === 0 && props.results.size > 0 && <p>{t('learn.scoreRule')}</p>}
+          </div>
           <ol>
             {units.map(
               (unit, at) =>
                 unit.part === part && (
-                  <UnitRow key={unit.title} unit={unit} number={at + 1} next={next} />
+                  <UnitRow key={unit.title} unit={unit} number={at + 1} {...props} />
                 ),
             )}
           </ol>
@@ -46,27 +52,20 @@ export function UnitList({ next }: { readonly next: Activity | undefined }): Rea
   );
 }
 
-interface UnitRowProps {
+interface UnitRowProps extends Props {
   readonly unit: Unit;
   readonly number: number;
-  readonly next: Activity | undefined;
 }
 
-function UnitRow({ unit: { title, summary, topics }, number, next }: UnitRowProps): ReactNode {
-  const { t } = useTranslation();
+function UnitRow({ unit, number, next, results }: UnitRowProps): ReactNode {
+  const { title, topics } = unit;
   const isCurrent = next !== undefined && topics.some((one) => one.activities.includes(next));
   const isOpen = useStore(
     toggledStore,
     (toggled) => toggled[title] ?? (isCurrent && !isSmallPage()),
   );
-  const activities = topics.flatMap(listMainActivities);
-  const [done, all] = [activities.filter(isCompleted).length, activities.length];
-  const state = done === all ? 'complete' : isCurrent ? 'current' : 'other';
-  const share = getShareDone(activities);
-  const begun = done === 0 ? t('learn.started') : t('learn.done', { done, all });
-  const progress = share === 0 ? t('learn.lessons', { count: topics.length }) : begun;
   return (
-    <li className={isOpen ? 'unit card' : 'unit'} data-state={state}>
+    <li className={isOpen ? 'unit card' : 'unit'} data-current={isCurrent}>
       <h3>
         <button
           type="button"
@@ -76,22 +75,16 @@ function UnitRow({ unit: { title, summary, topics }, number, next }: UnitRowProp
             currentTarget.closest('li')?.scrollIntoView({ block: 'nearest' });
           }}
         >
-          <span className="unit__number" style={{ '--share': share } as CSSProperties}>
-            {state === 'complete' && <CrownIcon />}
-            {number}
-          </span>{' '}
+          <span className="unit__number">{number}</span>{' '}
           <span className="unit__title">{title}</span>{' '}
-          <span className="unit__summary">{summary}</span>{' '}
-          <span className="unit__progress" data-started={share > 0}>
-            {state === 'complete' ? t('learn.complete') : progress}
-          </span>
+          <UnitProgress unit={unit} results={results} />
           <ChevronDown size={16} aria-hidden />
         </button>
       </h3>
       {isOpen && (
         <ul>
           {topics.map((topic) => (
-            <TopicRow key={topic.lesson.id} topic={topic} next={next} />
+            <TopicRow key={topic.lesson.id} topic={topic} next={next} results={results} />
           ))}
         </ul>
       )}
@@ -99,18 +92,47 @@ function UnitRow({ unit: { title, summary, topics }, number, next }: UnitRowProp
   );
 }
 
-function TopicRow({
-  topic,
-  next,
-}: {
-  readonly topic: Topic;
-  readonly next: Activity | undefined;
-}): ReactNode {
+/** The unit's score, or before any answer, its summary. */
+function UnitProgress({ unit, results }: Pick<UnitRowProps, 'unit' | 'results'>): ReactNode {
+  const { t } = useTranslation();
+  const score = getScore(listActivities(unit), results);
+  const { answered, missed, untried } = score;
+  if (answered > 0)
+    return (
+      <>
+        <span className="unit__score">
+          <ScoreBar score={score} />
+        </span>{' '}
+        <span className="unit__progress">
+          {missed.length > 0 && <b>{t('learn.missed', { count: missed.length })}</b>}
+          {missed.length > 0 && untried > 0 && ', '}
+          {untried > 0 && t('learn.untried', { count: untried })}
+        </span>
+      </>
+    );
+  const all = unit.topics.length;
+  const done = unit.topics.filter(({ lesson }) => isCompleted(lesson)).length;
+  const isStarted = isUnitStarted(unit, results);
+  const state =
+    done === all ? 'completed' : done > 0 ? 'done' : isStarted ? 'started' : 'notStarted';
+  return (
+    <>
+      <span className="unit__summary">{unit.summary}</span>{' '}
+      <span className="unit__progress" data-state={state}>
+        {t(`learn.${state}`, { done, all })}
+      </span>
+    </>
+  );
+}
+
+function TopicRow({ topic, next, results }: Props & { readonly topic: Topic }): ReactNode {
   const { t } = useTranslation();
   const { lesson, summary, activities } = topic;
   const [showsAll, setShowsAll] = useState(false);
   const at = findOpenScene(lesson) ?? 0;
   const count = activities.length - listMainActivities(topic).length;
+  const scored = activities.filter((one) => hasScore(one, results));
+  const hasSeveralPractices = activities.filter(({ kind }) => kind === 'practice').length > 1;
   const more = t(count === 0 ? 'learn.details' : 'learn.more', { count });
   return (
     <li className="topic">
@@ -118,10 +140,10 @@ function TopicRow({
       <div className="topic__text">
         <h4>{lesson.title}</h4>
         <p>
-          {summary} ·{' '}
+          {summary}
           {at > 0
-            ? t('learn.scene', { at: at + 1, of: lesson.steps })
-            : t('learn.minutes', { minutes: lesson.minutes })}
+            ? ` · ${t('learn.scene', { at: at + 1, of: lesson.steps })}`
+            : !isCompleted(lesson) && ` · ${t('learn.minutes', { minutes: lesson.minutes })}`}
         </p>
       </div>
       <div className="topic__activities">
@@ -150,6 +172,22 @@ function TopicRow({
           </Button>
         )}
       </div>
+      {scored.length > 0 && (
+        <dl className="topic__scores">
+          {scored.map((one) => (
+            <div key={`${one.kind} ${one.id}`}>
+              <dt>
+                {one.kind === 'practice' && hasSeveralPractices
+                  ? one.title
+                  : t(`learn.kind.${one.kind}`)}
+              </dt>
+              <dd>
+                <ActivityScore activity={one} results={results} />
+              </dd>
+            </div>
+          ))}
+        </dl>
+      )}
       {showsAll && <ActivityList activities={activities} />}
     </li>
   );

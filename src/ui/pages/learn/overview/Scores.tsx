@@ -1,0 +1,84 @@
+/** Shows scores: a unit's as a bar, and an activity's with links to its missed questions. */
+import type { ReactNode } from 'react';
+import { Fragment, useEffect, useReducer } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { PageLink } from '../../../components/PageLink';
+import { watchOtherTabs } from '../../../lib/browserStorage';
+import type { Activity } from '../../../state/catalog/syllabus.precomputed';
+import { useApp } from '../../../state/context/appContext';
+import type { Results } from '../../../state/review/questionResults';
+import { readResults, resultsRevisionStore } from '../../../state/review/questionResults';
+import { getReviewId } from '../../../state/review/reviewPlan';
+import type { Score } from '../../../state/review/scores';
+import { getScore } from '../../../state/review/scores';
+import { isCompleted } from '../../../state/stores/completedActivities';
+import { lessonProgressStore } from '../../../state/stores/lessonProgress';
+
+/** Renders again whenever progress changes, in this tab or another. */
+export function useResults(): Results {
+  const [, refresh] = useReducer((count: number) => count + 1, 0);
+  useStore(lessonProgressStore);
+  useStore(resultsRevisionStore);
+  useEffect(() => watchOtherTabs('results', refresh), []);
+  return readResults();
+}
+
+function ScoreText({ score: { correct, answered } }: { readonly score: Score }): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <span className="score">
+      <b>{t('learn.score', { correct, answered })}</b> {t('learn.correct')}
+    </span>
+  );
+}
+
+export function ScoreBar({ score }: { readonly score: Score }): ReactNode {
+  const parts = { correct: score.correct, missed: score.missed.length, untried: score.untried };
+  return (
+    <>
+      <span className="score-bar" aria-hidden>
+        {Object.entries(parts).map(
+          ([part, count]) =>
+            count > 0 && <span key={part} data-part={part} style={{ flexGrow: count }} />,
+        )}
+      </span>
+      <ScoreText score={score} />
+    </>
+  );
+}
+
+/** A lesson or practice topic has a score once it is answered or completed. */
+export const hasScore = (activity: Activity, results: Results): boolean =>
+  activity.questions.length > 0 &&
+  (isCompleted(activity) || getScore([activity], results).answered > 0);
+
+interface ActivityScoreProps {
+  readonly activity: Activity;
+  readonly results: Results;
+}
+
+export function ActivityScore({ activity, results }: ActivityScoreProps): ReactNode {
+  const { t } = useTranslation();
+  const { modes } = useApp();
+  const score = getScore([activity], results);
+  if (score.answered === 0) return <span className="score">{t('learn.completed')}</span>;
+  return (
+    <>
+      <ScoreText score={score} />{' '}
+      <span className="score__missed">
+        {score.missed.length > 0 && `${t('learn.missedList')} `}
+        {score.missed.map((question, at) => (
+          <Fragment key={question.key}>
+            {at > 0 && '\u00A0· '}
+            <PageLink to={{ kind: 'review', id: getReviewId(question) }} onFollow={modes.navigate}>
+              {question.id}
+            </PageLink>
+          </Fragment>
+        ))}
+        {score.untried > 0 && score.missed.length > 0 && '\u00A0· '}
+        {score.untried > 0 && t('learn.untried', { count: score.untried })}
+      </span>
+    </>
+  );
+}
