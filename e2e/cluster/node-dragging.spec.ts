@@ -18,7 +18,7 @@ test('a drag moves a node, and can be canceled, undone and shared', FULL, async 
     await page.keyboard.press('Escape');
     await page.mouse.up();
     await view.expectNodeAt('n1', home);
-    await expect(conclave.undo).toBeDisabled();
+    await expect(conclave.undo).toBeHidden();
   });
 
   await test.step('the drag selects nothing and cuts no link', async () => {

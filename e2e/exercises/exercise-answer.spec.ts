@@ -10,6 +10,7 @@ import { downloadFile } from '../support/fileTransfer';
 import { CommandPalettePage } from '../support/commandPalettePageObject';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
+import { TextAlternativePage } from '../support/textAlternativePageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { chooseOption } from '../support/select';
 
@@ -125,7 +126,9 @@ test(
     const answer = new ExerciseAnswer(conclave);
     await conclave.open();
     await answer.openFromLibrary('figure 7 can server f win');
-    await expect(answer.logRows.filter({ hasText: /^d/ })).toContainText('77');
+    const { region: description } = new TextAlternativePage(page);
+    await expect(description).toContainText(/The log of d ends[^.]+\.[^.]+7, 7\./);
+    await expect(answer.logRows, 'the Log card has the logs').toHaveCount(0);
     await expect(conclave.details).not.toContainText('empty log');
     await expect(answer.votes).toBeHidden();
     await answer.show.click();
@@ -133,13 +136,15 @@ test(
     await expect(answer.votes).toContainText('Its last term is higher (7 > 3)');
     await expect(answer.region).toContainText('Can win at the start: a, c, d');
     await expect(answer.logsBeforeElection).toBeChecked();
+    await expect(answer.logRows.filter({ hasText: /^d/ })).toContainText('77');
     await expect(conclave.caption).not.toContainText('do not retry');
 
     await answer.openFromLibrary('figure 8 a majority is not enough');
-    await expect(answer.logRows.last()).toContainText(/^S5.*13/);
+    const logOfS5 = 'The log of S5 ends at index 2. Terms from index 1: 1, 3.';
+    await expect(description).toContainText(logOfS5);
     await page.keyboard.press('.');
     for (let press = 0; press < 8; press++) await page.keyboard.press(',');
-    await expect(answer.logRows.last(), 'stepping back keeps the logs').toContainText('13');
+    await expect(description, 'stepping back keeps the logs').toContainText(logOfS5);
     await answer.show.click();
     await expect(answer.region).toContainText(
       'Entry 2 from term 2 was overwritten on servers S2 and S3.',

@@ -129,7 +129,7 @@ it('stops when Raft commits an entry', async () => {
     commands,
     untilMs: 1500,
   });
-  expect(tell(run)).toContain('commits the log');
+  expect(tell(run)).toContain('commits it, applies it and can now answer the client');
 });
 
 it('stops when a delayed message arrives, although it changes nothing', async () => {

@@ -154,7 +154,8 @@ async function checkRandomRun(seed: number, bug?: string) {
         JSON.stringify({ put: command.split('=') });
       if (run.world.ids.every((id) => getServer(run, id).stable.snapshot === null)) {
         const copies = run.world.ids.filter(isStoredBy).length;
-        const expected = copies > 0 ? `^${copies} of ${run.world.ids.length}` : 'Overwritten|Lost';
+        const expected =
+          copies > 0 ? `^${copies} of ${run.world.ids.length}` : 'Overwritten|No copy left';
         if (!new RegExp(expected).test(storedOn)) expect.fail(`${command}: ${storedOn}`);
       }
       const isCommitted = (committed.get(`${node} ${term}`) ?? 0) >= index;
@@ -172,7 +173,7 @@ async function checkRandomRun(seed: number, bug?: string) {
   return { lost: [...lost], answers: [...answers] };
 }
 
-describe('on random runs', () => {
+describe('on random runs', { tags: ['full'] }, () => {
   const SEEDS = Array.from({ length: 12 }, (_, at) => at + 1);
 
   it('the cards equal the servers, and every later leader has a write that is marked OK', async () => {
@@ -228,7 +229,7 @@ describe('a write’s row', () => {
   it('waits for a sole voter’s disk', async () => {
     const alone = { nodes: 1, disk: { writeMs: 20 } };
     const crash: Command = { atMs: 110, do: 'crash', node: 'n1' };
-    expect((await readRows(900, [write, crash], alone))[0]).toMatch(/No answer$/);
+    expect(await readRows(900, [write, crash], alone)).toEqual(['No copy left: No answer']);
     expect(await readRows(900, [write], alone)).toEqual(['1 of 1: OK']);
   });
 

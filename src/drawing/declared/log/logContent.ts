@@ -53,6 +53,7 @@ function describeCopies(
   { index, term, node, answer }: AcceptedRequest,
   servers: readonly ServerRow[],
   leader: ServerRow | undefined,
+  areDisksIdeal: boolean,
 ): Pick<WriteRow, 'storedOn' | 'isAtRisk'> {
   const hasEntry = (server: ServerRow): boolean => server.getEntry(index)?.term === term;
   const hasCompacted = (server: ServerRow): boolean =>
@@ -65,12 +66,8 @@ function describeCopies(
   const holders = servers
     .filter((server) => hasEntry(server) || (isCommitted && hasCompacted(server)))
     .map((server) => server.node);
-  if (holders.length === 0) {
-    const isReplaced = servers.some(
-      (server) => (server.getEntry(server.lastIndex)?.term ?? 0) > term,
-    );
-    return { storedOn: isReplaced ? 'Overwritten' : 'Lost', isAtRisk: false };
-  }
+  if (holders.length === 0)
+    return { storedOn: areDisksIdeal ? 'Overwritten' : 'No copy left', isAtRisk: false };
   const receiver = servers.find((server) => server.node === node)!;
   const { voters, old } = (answer === undefined ? receiver : (leader ?? receiver)).members;
   // In a joint configuration, the group that is further from its majority decides.
@@ -146,11 +143,19 @@ export const readLogContent = oncePerEvent((run): LogContent | null => {
     return { ...state, ...row, applied: value === undefined ? '–' : `${key}=${value}` };
   });
   const [leader] = servers.filter(({ isLeader }) => isLeader).sort((a, b) => b.term - a.term);
+  // Otherwise, an entry can also vanish in a crash or a wipe.
+  const areDisksIdeal =
+    !run.scenario.disk?.writeMs &&
+    !run.facts.some(
+      ({ fact, event }) => (fact === 'wiped' || fact === 'disk') && event < run.playhead.event,
+    );
   const writes = sent.map(({ put, node, isRefused, accepted }): WriteRow => ({
     command: put.join('='),
     node,
     entry: accepted,
-    ...(accepted ? describeCopies(accepted, servers, leader) : { storedOn: '–', isAtRisk: false }),
+    ...(accepted
+      ? describeCopies(accepted, servers, leader, areDisksIdeal)
+      : { storedOn: '–', isAtRisk: false }),
     answer: isRefused ? 'Refused' : ANSWERS[accepted?.answer ?? 'none'],
   }));
   return { servers, lastIndex: grid.lastIndex, leader, writes };

@@ -8,6 +8,7 @@ import { MAX_LOG_COLUMNS } from '../../../../drawing/nodes/logGridMarks';
 import { logGridTexts } from '../../../../i18n/en/logGrid';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import { hasRounds } from '../../../../narration/rounds/rounds';
+import { isAnswerReached } from '../../../../session/exercises/exerciseAnswer';
 import { haveLogsDiverged } from '../../../../session/logs/haveLogsDiverged';
 import { readLogGrid } from '../../../../session/logs/logGrid';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
@@ -38,14 +39,15 @@ export function OverviewLogs({ children }: { readonly children: ReactNode }): Re
     const areCandidates = grid.rows.every(({ node }) => world.node(node).candidate);
     if (areCandidates && haveLogsDiverged(grid, world)) setProminent(true);
   }
-  const isExercise = hasRounds(session);
-  const isFirst = isProminent && (isExercise || !showsCard);
-  const isOpen = choice ?? isFirst;
   const isOnCard =
     showsCard &&
     grid !== null &&
     grid.lastIndex <= MAX_LOG_COLUMNS &&
     grid.rows.length <= MAX_NODES_FOR_FULL_LABELS;
+  // An exercise's answer compares the logs before and after the election, which the card cannot.
+  const isExercise = hasRounds(session) && (!isOnCard || isAnswerReached(session));
+  const isFirst = isProminent && (isExercise || !showsCard);
+  const isOpen = choice ?? isFirst;
   const hasOnlyVotes = isOnCard && !isExercise;
   const others = <Fragment key="others">{children}</Fragment>;
   const isEmpty = hasOnlyVotes ? grid.rows.length < 2 : grid?.lastIndex === 0 && !isOpen;
