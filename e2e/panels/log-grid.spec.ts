@@ -61,7 +61,7 @@ test('shows a log that is too long for the card through a window', FULL, async (
   const { fragment } = await findFirstMatchingMoment(LAGGING_FOLLOWER, ({ us }) => us > 900_000);
   const conclave = await openRun(page, fragment);
   const overview = new OverviewPanel(conclave);
-  await expect(new ClusterView(conclave).logEntries).toHaveCount(2 * 12);
+  await expect(new ClusterView(conclave).logEntries).toHaveCount(2 * 3);
   await overview.logsToggle.click();
   await expect(overview.logIndexes).toHaveCount(13);
   await expect(overview.logOwner(1)).toHaveAccessibleName('n1 leader');
@@ -83,5 +83,5 @@ test('sends a write to the chosen leader, and plays to its commit', FULL, async 
   await page.getByRole('menuitem').first().click();
   await expect(conclave.caption).toContainText('can now answer the client', { timeout: 30_000 });
   await conclave.pause();
-  await expect(page.getByRole('table', { name: 'Writes' })).toContainText(/x=1n\d3 of 5OK/);
+  await expect(page.getByRole('table', { name: 'Writes' })).toContainText(/x=1n\d4 of 5OK/);
 });

@@ -4,6 +4,7 @@ import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
 import { QuizPanel } from '../support/quizPageObject';
+import { createShareLink } from '../support/runMomentShareLinks';
 import { LAPTOP, PHONE } from '../support/screens';
 
 test('Quiz me works by keyboard and with a remote', FULL, async ({ page }) => {
@@ -34,7 +35,9 @@ test('Quiz me works by keyboard and with a remote', FULL, async ({ page }) => {
 
 test('Quiz me fits on a phone, and is accessible', FULL, async ({ page }) => {
   await page.setViewportSize(PHONE);
-  const conclave = await openRun(page);
+  // A newcomer's first screen has Quiz me only in a menu.
+  const link = await createShareLink({ v: 2, algorithm: 'raft', nodes: 5, seed: '7' });
+  const conclave = await openRun(page, link);
   const quiz = new QuizPanel(conclave);
   await conclave.leaderBar.press('Home');
   await conclave.button('Quiz me').click();

@@ -20,9 +20,7 @@ export function QuizTab(): ReactNode {
   const isPlain = useStore(mode, isPlainMode);
   const isFirstScreen = useIsFirstScreen();
   const isOffered = useStore(stores.player, () => hasQuiz(session.scenario.algorithm));
-  const hasDetails = useStore(stores.view, ({ panel }) => panel !== null);
-  if (!isPlain || !isOffered || isScormPackage || (isFirstScreen && hasDetails && !isOpen))
-    return null;
+  if (!isPlain || !isOffered || isScormPackage || (isFirstScreen && !isOpen)) return null;
   return (
     <ActionButton
       action="quizMe"
