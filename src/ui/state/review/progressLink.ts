@@ -1,5 +1,4 @@
 /** The link that carries results and lesson positions to another device: `#learn&progress=DATA.CHECKSUM`. */
-import * as z from 'zod/mini';
 import { hashText } from '../../../lib/rollingHash';
 import { decodeEscapes } from '../../../scenario/links/repairLink';
 import type { ShareLinkKind } from '../../../scenario/links/urlFragmentCodec';
@@ -21,15 +20,22 @@ import { questions, readResults, saveResults, selectNewerResults } from './quest
 
 const LINK: ShareLinkKind = { prefix: '#learn&progress=', of: 'progress' };
 
-const contentSchema = z.object({
-  v: z.literal(1),
-  /** Oldest first: the hash of the question's key, 1 if it was correct, and the seconds since the previous result. */
-  results: z.array(
-    z.tuple([z.string(), z.literal([0, 1]), z.number().check(z.gte(0), z.lte(2 ** 32), z.int())]),
-  ),
-  completed: z.array(z.string()),
-  places: z.array(z.unknown()),
-});
+interface Content {
+  readonly v: 1;
+  /** Oldest first. The hash is that of the question's key, and the seconds are since the previous result. */
+  readonly results: readonly (readonly [hash: string, correct: 0 | 1, seconds: number])[];
+  readonly completed: readonly string[];
+  readonly places: readonly unknown[];
+}
+
+const isResultRow = (row: unknown): boolean =>
+  Array.isArray(row) && Number.isInteger(row[2]) && row[2] >= 0 && row[2] < 2 ** 32;
+
+function isContent(value: unknown): value is Content {
+  const { v, results, completed, places } = (value ?? {}) as Readonly<Record<string, unknown>>;
+  const hasResults = Array.isArray(results) && results.every(isResultRow);
+  return v === 1 && hasResults && Array.isArray(completed) && Array.isArray(places);
+}
 
 export interface Progress {
   readonly results: Results;
@@ -53,7 +59,7 @@ const isOpenLesson = ({ id, at, of }: LessonProgress): boolean =>
 /** Hashes and time differences keep the progress of the whole course within a QR code. */
 export function encodeProgressLink(): string {
   const results = [...readResults()].toSorted(([, a], [, b]) => a[1] - b[1]);
-  const content: z.infer<typeof contentSchema> = {
+  const content: Content = {
     v: 1,
     results: results.map(([key, [isCorrect, time]], at) => [
       formatHash(key),
@@ -78,8 +84,8 @@ export function decodeProgressLink(link: string): Progress | null {
     .split(/\.|&(?!progress=)/);
   if (checksum !== formatChecksum(fragment)) return null;
   const json = decodeJsonFragment(LINK, fragment);
-  const content = json.ok ? z.safeParse(contentSchema, json.value).data : undefined;
-  if (content === undefined) return null;
+  const content: unknown = json.ok ? json.value : null;
+  if (!isContent(content)) return null;
   const keys = new Map(questions.map(({ key }) => [formatHash(key), key]));
   const results = new Map<string, QuestionResult>();
   let time = 0;
