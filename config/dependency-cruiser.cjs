@@ -12,6 +12,8 @@ const EMBEDDED_VIEW = '^src/engine/embeddedView\\.ts$';
 /** Explains why a command had no effect. */
 const NO_EFFECT_REASONS = '^src/engine/commands/skipReasons\\.ts$';
 const COMMAND_TABLE = '^src/engine/commands/commandTable\\.ts$';
+/** A pure query, so that the crown is on the node that a command would hit. */
+const LOCK_HOLDER = '^src/engine/lockHolder\\.ts$';
 const DISPLAY_UNIT = '^src/scenario/displayUnit\\.ts$';
 const WORKLOAD_TYPES = '^src/workloads/[^/]+/protocol/types\\.ts$';
 const ALGORITHM_TYPES = '^src/algorithms/[^/]+/protocol/.*types\\.ts$';
@@ -134,6 +136,7 @@ const ALLOWED_IMPORTS = {
       SHARED_TYPES,
       SESSION_TYPES,
       DISPLAY_UNIT,
+      LOCK_HOLDER,
       '^src/session/logs/logGrid\\.ts$',
       ...modulePaths('narration', 'measure', 'lib'),
     ],
@@ -220,6 +223,7 @@ const ALLOWED_IMPORTS = {
     internal: [
       SHARED_TYPES,
       COMMAND_TABLE,
+      LOCK_HOLDER,
       NO_EFFECT_REASONS,
       REGISTRY,
       ...modulePaths(

@@ -14,7 +14,7 @@ import type {
 } from '../../engine/protocol';
 import { listReachableNodes } from '../../lib/graphs/graphSearch';
 import { getRunHistory } from '../../narration/runHistoryIndex';
-import { findLockHolder } from '../../engine/nodes/nodeRoles';
+import { findLockHolder } from '../../engine/lockHolder';
 import { hasPrimary, listCrowned } from '../../measure/clusterStatus';
 import { getStatus } from '../../measure/measureAtPlayhead';
 import { isNewlyElected } from '../../narration/key-events/newlyElectedLeader';

@@ -5,11 +5,11 @@ import { RandomStream } from '../../lib/seededRandomStream';
 import { findNodeStillDown } from '../nodes/initiallyDownNodes';
 import {
   findLastNaming,
-  findLockHolder,
   findStartingLeader,
   findTargetLeader,
   listFollowers,
 } from '../nodes/nodeRoles';
+import { findLockHolder } from '../lockHolder';
 import type { CommandTarget, CommandTargets, NodeId } from '../protocol';
 import type { Actor } from '../nodes/simulatedNode';
 import type { CommandSkipReason } from './skipReasons';

@@ -2,7 +2,7 @@
  * The roles that name the same node in runs with other leaders: the leader, the target of an earlier
  * command, and the kth follower. Each candidate has exactly one.
  */
-import type { Algorithm, NodeId, WorldView } from '../protocol';
+import type { NodeId, WorldView } from '../protocol';
 
 /** The nodes that an executed command named, other than by `rest`. A linked list, so that snapshots share it. */
 export interface NamedNodes {
@@ -41,18 +41,6 @@ export function findTargetLeader(world: WorldView, initial?: NodeId | null): Nod
   const highest = Math.max(...claimants.map(({ belief }) => belief.attempt ?? 0));
   const best = claimants.find(({ belief }) => (belief.attempt ?? 0) === highest);
   return best?.id ?? findStartingLeader(world, initial);
-}
-
-/**
- * Returns the live client to which the leader has granted its lock or, without a leader, one that
- * still relies on the lock. Returns undefined if the run has no lock.
- */
-export function findLockHolder(algorithm: Algorithm, world: WorldView): NodeId | null | undefined {
-  if (algorithm.listLockClaims === undefined) return undefined;
-  const master = algorithm.authority(world)?.leader ?? null;
-  const claims = algorithm.listLockClaims(world, master);
-  if (claims === null) return undefined;
-  return claims.find((one) => (master === null ? one.canAct : one.isGranted))?.node ?? null;
 }
 
 /** Lists the live candidates that neither lead nor were named by an earlier command. */

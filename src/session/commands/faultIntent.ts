@@ -3,12 +3,8 @@
  * by role, and the engine resolves the roles in each run.
  */
 import { choosesOrder } from '../../engine/commands/commandTable';
-import {
-  findLastNaming,
-  findLockHolder,
-  findTargetLeader,
-  listFollowers,
-} from '../../engine/nodes/nodeRoles';
+import { findLastNaming, findTargetLeader, listFollowers } from '../../engine/nodes/nodeRoles';
+import { findLockHolder } from '../../engine/lockHolder';
 import type {
   Algorithm,
   Command,

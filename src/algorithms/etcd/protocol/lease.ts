@@ -25,7 +25,10 @@ const EXPIRY_CHECK_INTERVAL_US: Micros = 1_000_000;
 const FIRST_KEEP_ALIVE_TIMEOUT_US: Micros = 5_000_000;
 
 /** What each variant does with a session. */
-const ELECTIONS = { queue, 'single-key': singleKey };
+const ELECTIONS = {
+  queue: { campaign: queue.campaign, resend: queue.resendPendingRequest },
+  'single-key': { campaign: singleKey.campaign, resend: singleKey.resendPendingRequest },
+};
 
 export function onStart(s: ClientState, ctx: ClientContext): void {
   ctx.rule('SE1');
@@ -45,7 +48,7 @@ export function onRequestTimeout(s: ClientState, ctx: ClientContext): void {
 function connect(s: ClientState, to: NodeId | null, ctx: ClientContext): void {
   s.store = to;
   if (s.awaited?.what === 'grant') requestLease(s, ctx);
-  else if (s.awaited !== null) ELECTIONS[ctx.params.variant].resendPendingRequest(s, ctx);
+  else if (s.awaited !== null) ELECTIONS[ctx.params.variant].resend(s, ctx);
   if (s.isRenewing) sendKeepAlive(s, ctx);
   else if (s.before !== null) send(s, { type: 'Watch', rev: s.before.rev }, ctx);
 }

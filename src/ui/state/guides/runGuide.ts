@@ -2,14 +2,7 @@
 import { getCurrentComment } from '../../../comments/placeComments';
 import type { Guide } from '../context/appContext';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
-import type { Scenario } from '../../../scenario/types';
-import { hasExplicitTiming } from '../../../session/exercises/exerciseTime';
-
-/** An exercise in milliseconds has a stop time and the delay of each link. */
-export const isExercise = (scenario: Scenario): boolean =>
-  scenario.branch === undefined &&
-  (scenario.timing === 'textbook' ||
-    hasExplicitTiming({ ...scenario, network: { links: scenario.network?.links ?? {} } }));
+import { isExercise } from '../../../session/exercises/exerciseTime';
 
 export const runGuide: Guide = {
   audience: 'user',

@@ -25,7 +25,7 @@ import { getComparison, getShownApp } from '../context/currentMode';
 import type { RunRoute } from '../../lib/route';
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import { getModePage } from '../modes/modeTransitions';
-import { isExercise } from '../guides/runGuide';
+import { isExercise } from '../../../session/exercises/exerciseTime';
 import type { Run } from '../actions/replaceRun';
 import { replaceRun, runFragments } from '../actions/replaceRun';
 

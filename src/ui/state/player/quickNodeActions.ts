@@ -7,7 +7,7 @@ import { CirclePause, CirclePlay, Power, PowerOff, Scissors, Send, TimerReset } 
 import type { CommandAction, CommandTarget, NodeId, WorldView } from '../../../engine/protocol';
 import { canCutLink } from '../../../drawing/network/partitionStroke';
 import { getCurrentNetworkSettings } from '../../../drawing/network/currentNetworkSettings';
-import { findLockHolder } from '../../../engine/nodes/nodeRoles';
+import { findLockHolder } from '../../../engine/lockHolder';
 import { hasPrimary } from '../../../measure/clusterStatus';
 import type { RunView } from '../../../session/types';
 
