@@ -29,6 +29,7 @@ const STILL_ELEMENTS = [
   '.menu:not(.menu--algorithms)',
   '.next',
   '.page__actions',
+  '.page__actions .faults',
   '.scorm-bar .note',
   '.stage-hint',
   '.step-controls',
@@ -39,6 +40,7 @@ const STILL_ELEMENTS = [
   '.worksheet__problem',
   '.writing__mark',
   '.writing__ways',
+  'td',
 ];
 
 it('uses :has() only on elements in which nothing animates', () => {

@@ -72,6 +72,7 @@ export function FaultButtons({ offersRestart, isCrashPrimary, isCompared }: Prop
         variant="outlined"
         className="faults__more"
         label={t('faults.more')}
+        aria-label={t('faults.more')}
         tip={t('faults.moreTip')}
         icon={Ellipsis}
       >
