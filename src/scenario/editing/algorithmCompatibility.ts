@@ -3,7 +3,7 @@
  * timers and actions named by commands, and support for an initial state and client requests.
  * Everything is read from the algorithm's definition, so no check is specific to one algorithm.
  */
-import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
+import { listAlgorithmVariants, selectAlgorithmVariant } from '../../engine/algorithmVariants';
 import type {
   Algorithm,
   Command,
@@ -440,8 +440,8 @@ export function checkAlgorithmCompatibility(
     );
   }
   if (scenario.timing !== undefined && algorithm.textbookTiming === undefined) {
-    const subject =
-      algorithm.variantNames.length > 0 ? `This variant of ${algorithm.id}` : algorithm.id;
+    const hasOtherVariant = listAlgorithmVariants(whole).some((one) => one.textbookTiming);
+    const subject = hasOtherVariant ? `This variant of ${algorithm.id}` : algorithm.id;
     const { when, overrides } = algorithm.specialCase ?? {};
     const [limit, remedy] = overrides?.textbookTiming
       ? [' with these parameters', `, or set "params" to ${JSON.stringify(when)}`]
