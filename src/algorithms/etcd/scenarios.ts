@@ -4,8 +4,8 @@ import { defineScenarios } from '../../sdk/defineScenarios';
 
 export const listing: LibraryListing = {
   names: ['CoreOS', 'clientv3'],
-  variantNames: { 'single-key': ['leader key', 'compare-and-swap', 'CAS'] },
-  essentials: ['key-crash', 'typical'],
+  aliases: { 'key-crash': ['leader key', 'compare-and-swap', 'CAS'] },
+  essentials: ['key-crash'],
 };
 
 const base = {

@@ -175,6 +175,7 @@ export const TOOL_PAGE_ACTIONS = {
   demo: {
     group: 'page',
     words: 'Make your own demo: name and save this run',
+    button: 'Name this run',
     keys: [],
     go: (app) => pageStore.setState({ isNaming: canNameRun(app) }),
   },

@@ -134,6 +134,7 @@ describe('library search', () => {
     ['bad leader', 'orchestrator/bad-leader'],
     ['rogue leader', 'orchestrator/bad-leader'],
     ['state machine', 'Same commands, same order', 'register/calm'],
+    ['leader key', 'etcd/key-crash'],
     ['CAP', 'register/raft-split'],
     ['nextIndex', 'raft/log-repair'],
     ['next index', 'raft/log-repair'],
