@@ -64,7 +64,9 @@ describe('a refused request or action', () => {
   it.each(variants.filter(({ algorithm }) => getAlgorithmActionNames(algorithm).length > 0))(
     'is skipped for every action right after the start: $name',
     async ({ base, algorithm }) => {
-      const commands = getAlgorithmActionNames(algorithm).map((action) => ({
+      // A client can read at any time.
+      const actions = getAlgorithmActionNames(algorithm).filter((name) => name !== 'read');
+      const commands = actions.map((action) => ({
         atMs: 0,
         do: 'act',
         node: 'rest',

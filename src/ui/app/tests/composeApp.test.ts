@@ -339,7 +339,7 @@ describe('leaving a mode', () => {
     expect(mode.getState().kind).toBe(to);
     expect(dispose).toHaveBeenCalledTimes(1);
     expect(stores.view.getState()).toMatchObject({
-      panel: to === 'counterexample' ? 'violation' : null,
+      panel: { counterexample: 'violation', exercise: 'overview' }[to] ?? null,
     });
     expect(stores.time.getState()).toEqual(stores.time.getInitialState());
     expect(stores.stops.getState().list).toEqual([]);

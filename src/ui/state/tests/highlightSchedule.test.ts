@@ -83,6 +83,6 @@ it('leaves the schedule when the user acts', async () => {
   play(1);
   session.act({ do: 'crash', node: 'n1' });
   play(0.2);
-  expect(player.getState().held).toBeNull();
+  expect(player.getState().held).toMatchObject({ caption: { keyEvent: { node: 'n1' } } });
   expect(getCaption().keyEvent?.kind).toBe('crash');
 });
