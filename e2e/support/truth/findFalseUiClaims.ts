@@ -188,6 +188,7 @@ function getLaneStatus(
   if (!up) return 'down';
   if (paused) return 'paused';
   if (stale.includes(id)) return 'claims';
+  if (glyph === 'keeps') return 'plain';
   if (isEstablished || working === id || conflicting.includes(id)) return 'leads';
   if (glyph === 'crown' || believes === id) return 'claims';
   return glyph === 'hand' || glyph === 'electing' ? 'stands' : 'plain';

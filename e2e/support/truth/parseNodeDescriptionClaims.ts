@@ -55,7 +55,12 @@ export function parseNodeDescriptionClaims(
   // no leader.
   const mayFollowNobody = /^[abcdsu]\d+$/.test(node);
   if (believes.length === 0 && !mayFollowNobody)
-    claims.push({ by, on: 'unreadable', text: `${node}: ${description}` });
+    claims.push(
+      // The master of a lock service is one of its servers.
+      parts[0] === 'master'
+        ? { by, on: 'glyph', node, is: 'keeps' }
+        : { by, on: 'unreadable', text: `${node}: ${description}` },
+    );
   // A role can itself contain a comma.
   const roleEnd = parts.findIndex(
     (part) => BADGE.test(part) || CONDITION.test(part) || readBelief(by, node, part).length > 0,

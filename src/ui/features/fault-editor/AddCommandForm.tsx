@@ -9,7 +9,11 @@ import { Button } from '../../components/Button';
 import { Select } from '../../components/forms/Select';
 import { TextField } from '../../components/forms/TextField';
 import { useApp } from '../../state/context/appContext';
-import { QUICK_ACTIONS, acceptsClientRequests } from '../../state/player/quickNodeActions';
+import {
+  QUICK_ACTIONS,
+  acceptsClientRequests,
+  getLeaderTarget,
+} from '../../state/player/quickNodeActions';
 import { requestStepsFocus } from '../../state/stores/stepsStore';
 import { applyCommands } from './editFaults';
 import { useCommandTime } from './useCommandTime';
@@ -59,7 +63,10 @@ export function AddCommandForm(): ReactNode {
           hideLabel
           value={node ?? ''}
           options={[
-            { value: '', label: formatTarget(actionId === 'restart' ? 'crashed' : 'leader') },
+            {
+              value: '',
+              label: formatTarget(actionId === 'restart' ? 'crashed' : getLeaderTarget(session)),
+            },
             ...session.world.ids.map((value) => ({ value, label: value })),
           ]}
           onChange={setTarget}

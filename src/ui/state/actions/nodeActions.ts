@@ -4,7 +4,11 @@ import type { CommandAction, NodeId, NodeView } from '../../../engine/protocol';
 import { usesNetworkConnections, readsWallClock } from '../../../scenario/algorithmFaultTraits';
 import type { RunView } from '../../../session/types';
 import type { ActionTarget } from '../stores/actionMenuStore';
-import { acceptsClientRequests, getNextWriteValue } from '../player/quickNodeActions';
+import {
+  acceptsClientRequests,
+  getLeaderTarget,
+  getNextWriteValue,
+} from '../player/quickNodeActions';
 import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
 import { hasEdge } from '../../../lib/graphs/graphSearch';
 import type { MenuAction, PaletteQueryNumbers, MenuActionChoice } from './menuActionTypes';
@@ -21,7 +25,8 @@ const PPM_PER_PERCENT = 10_000;
 /** The largest clock drift that the engine accepts, in either direction. */
 const MAX_DRIFT_PERCENT = MAX_CLOCK_DRIFT_PPM / 10_000;
 
-const getCommandTarget = ({ node, role }: NodeTarget): string => role ?? node;
+const getCommandTarget = (run: RunView, { node, role }: NodeTarget): string =>
+  role === 'leader' ? getLeaderTarget(run) : (role ?? node);
 const getNodeView = (run: RunView, { node }: NodeTarget): NodeView => run.world.node(node);
 
 const pauseThen: MenuAction<'node'> = {
@@ -31,7 +36,7 @@ const pauseThen: MenuAction<'node'> = {
   choices: (run, subject, typed) => {
     const { up, paused } = getNodeView(run, subject);
     if (!up || paused) return [];
-    const node = getCommandTarget(subject);
+    const node = getCommandTarget(run, subject);
     const orders = (['timers', 'messages'] as const).map((first): MenuActionChoice => ({
       id: first,
       words: { key: `act.pauseThen.${first}` },
@@ -58,7 +63,7 @@ const powerLoss: MenuAction<'node'> = {
   labelKey: 'act.power',
   choices: (run, subject) =>
     getNodeView(run, subject).up && usesNetworkConnections(run.algorithm)
-      ? createSingleMenuChoice({ do: 'crash', node: getCommandTarget(subject), how: 'power' })
+      ? createSingleMenuChoice({ do: 'crash', node: getCommandTarget(run, subject), how: 'power' })
       : [],
 };
 
@@ -66,8 +71,8 @@ const wipe: MenuAction<'node'> = {
   id: 'wipe',
   of: 'node',
   labelKey: 'act.wipe',
-  choices: (_run, subject) =>
-    createSingleMenuChoice({ do: 'wipe', node: getCommandTarget(subject) }),
+  choices: (run, subject) =>
+    createSingleMenuChoice({ do: 'wipe', node: getCommandTarget(run, subject) }),
 };
 
 /** Slows down, stalls or repairs the node's disk. */
@@ -76,7 +81,7 @@ const disk: MenuAction<'node'> = {
   of: 'node',
   labelKey: 'act.disk',
   choices: (run, subject, { ms }) => {
-    const node = getCommandTarget(subject);
+    const node = getCommandTarget(run, subject);
     const { diskStuck } = getNodeView(run, subject);
     const slow = prependTypedNumberToDefaults([200], ms, [0.001, MAX_TIME_MS]).map(
       (writeMs): MenuActionChoice => ({
@@ -111,7 +116,7 @@ export function getClockDriftChoices(
         words: { key: `act.clockRate.${direction}`, values: { percent: Math.abs(value) } },
         command: {
           do: 'clock',
-          node: getCommandTarget(subject),
+          node: getCommandTarget(run, subject),
           ppm: Math.round(value * PPM_PER_PERCENT),
         },
       };
@@ -135,7 +140,7 @@ function getClockJumpChoices(
       key: `act.clockJump.${jumpMs > 0 ? 'ahead' : 'back'}${idle}`,
       values: { ms: Math.abs(jumpMs) },
     },
-    command: { do: 'clock', node: getCommandTarget(subject), jumpMs },
+    command: { do: 'clock', node: getCommandTarget(run, subject), jumpMs },
   }));
 }
 
@@ -167,7 +172,7 @@ const fireTimer: MenuAction<'node'> = {
         },
         command: {
           do: 'timeout',
-          node: getCommandTarget(subject),
+          node: getCommandTarget(run, subject),
           timer: name,
           ...(key !== '' && { key }),
         },
@@ -182,7 +187,7 @@ const request: MenuAction<'node'> = {
   labelKey: 'act.requestOf',
   choices: (run, subject) => {
     if (!acceptsClientRequests(run) || !getNodeView(run, subject).up) return [];
-    const node = getCommandTarget(subject);
+    const node = getCommandTarget(run, subject);
     const value = getNextWriteValue(run);
     return [
       {
@@ -253,7 +258,7 @@ const createAskAction = (id: string, areMain: boolean): MenuAction<'node'> => ({
   isInline: areMain,
   choices: (run, subject) =>
     listAlgorithmActions(run, subject.node, areMain).map((action) =>
-      createNodeActionChoice(action, { do: 'act', node: getCommandTarget(subject), action }),
+      createNodeActionChoice(action, { do: 'act', node: getCommandTarget(run, subject), action }),
     ),
 });
 
@@ -300,10 +305,10 @@ const holdHere: MenuAction<'node'> = {
   id: 'holdHere',
   of: 'node',
   labelKey: 'act.holdHere',
-  choices: ({ world }, subject) =>
-    world.holding.length > 0
+  choices: (run, subject) =>
+    run.world.holding.length > 0
       ? []
-      : createSingleMenuChoice({ do: 'hold', nodes: getCommandTarget(subject) }),
+      : createSingleMenuChoice({ do: 'hold', nodes: getCommandTarget(run, subject) }),
 };
 
 const unhold: MenuAction<'node'> = {

@@ -61,8 +61,12 @@ export function findActionTarget({ algorithm, world }: RunView): NodeId | null {
   return holder === undefined ? findCurrentLeader(world) : holder;
 }
 
+/** Names that node in a command. */
+export const getLeaderTarget = (run: RunView): 'lock:holder' | 'leader' =>
+  hasPrimary(run) ? 'lock:holder' : 'leader';
+
 const getTarget = (run: RunView, node: NodeId | null): CommandTarget =>
-  node ?? (hasPrimary(run) ? 'lock:holder' : 'leader');
+  node ?? getLeaderTarget(run);
 
 /** True if the algorithm's electable nodes handle client requests. */
 export function acceptsClientRequests(run: RunView): boolean {
