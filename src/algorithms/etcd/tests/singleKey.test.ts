@@ -140,3 +140,12 @@ it('gives the replies that etcd 3.4.16 gave to the same requests', () => {
     key: { value: 'n2', lease: 2, createRev: 3, version: 1 },
   });
 });
+
+it('forgets what a former leader read, once it learns the new name', () => {
+  const run = runPreset('key-resign', [
+    { atMs: 500, do: 'act', node: 'n1', action: 'read' },
+    { atMs: 1500, do: 'act', node: 'n1', action: 'resign' },
+  ]);
+  expect(run.to(1400).client('n1')).toMatchObject({ read: { isOver: true } });
+  expect(run.to(3000).client('n1')).toMatchObject({ read: null, before: { owner: 'n2' } });
+});

@@ -41,7 +41,7 @@ const clientRules = {
     if: 'the key’s lease = my lease',
     do: 'become the leader',
     row: 'hold[s|] the key and lead[s|]',
-    caption: 'The key holds {{node, node}}’s name, so {{node, node}} is the leader.',
+    caption: '{{node, Node}} reads its own name and lease in the reply, and becomes the leader.',
   },
   TX4: {
     ...onTxnReply,

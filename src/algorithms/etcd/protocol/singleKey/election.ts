@@ -30,9 +30,11 @@ export function resendPendingRequest(s: ClientState, ctx: ClientContext): void {
  * The key's lease says who leads, and neither `succeeded` nor the name does. A repeated transaction
  * fails on its own key, and a restarted candidate can find its name with the lease of its last run.
  */
-export function onTxnReply(s: ClientState, m: TxnReply, ctx: ReplyContext): void {
+export function onTxnReply(s: SingleKeyClientState, m: TxnReply, ctx: ReplyContext): void {
   if (!isAwaited(s, 'txn', m.number)) return;
   clearPendingRequest(s, ctx);
+  // This reply is newer than a finished read.
+  if (s.read?.isOver === true) s.read = null;
   const { rev, value } = m;
   if (!ctx.when('TX2', rev > 0)) {
     ctx.rule('DO3');
@@ -53,14 +55,9 @@ export function onTxnReply(s: ClientState, m: TxnReply, ctx: ReplyContext): void
   }
 }
 
-export function onDeleted(
-  s: SingleKeyClientState,
-  m: Messages['Deleted'],
-  ctx: ReplyContext,
-): void {
+export function onDeleted(s: ClientState, m: Messages['Deleted'], ctx: ReplyContext): void {
   if (!ctx.when('TX5', s.before?.rev === m.rev)) return;
   s.before = null;
-  if (s.read?.isOver === true) s.read = null;
   s.role = 'campaigning';
   ctx.becomes('campaigning', 'deleted');
   ctx.believes(null, null);
