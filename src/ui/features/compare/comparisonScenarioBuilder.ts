@@ -168,9 +168,11 @@ export function buildComparisonScenario(
 ): Result<Scenario> {
   const listed = getMenuEntry(choice.id);
   const variant = choice.of === 'algorithm' ? choice.variant : undefined;
+  // An exercise says itself who starts.
+  const opened = run.timing === 'textbook' ? listed : getOpeningSetup(listed);
   const entry =
     variant === undefined || variant === getNamedVariant(listed)
-      ? getOpeningSetup(listed)
+      ? opened
       : { ...listed, params: { ...getParamsForVariant(listed, variant), variant } };
   const target =
     choice.of === 'variant'

@@ -45,3 +45,10 @@ it('opens an entry as the menu does, and a variant without a choice that it lack
   expect(paxos.params).toEqual({ proposers: 'one' });
   expect((await build(paxos, { of: 'variant', id: 'multi' })).params).toEqual({ variant: 'multi' });
 });
+
+it('gives a compared exercise none of the menu’s opening parameters', async () => {
+  const exercise: Scenario = { v: 2, algorithm: 'raft', nodes: 4, timing: 'textbook' };
+  const choice = { of: 'algorithm', id: 'bully' } as const;
+  expect(await build(service, choice)).toHaveProperty('params.staggerPings');
+  expect(await build(exercise, choice)).not.toHaveProperty('params.staggerPings');
+});
