@@ -221,6 +221,12 @@ describe('a write’s row', () => {
     expect(await readRows(1200, commands)).toEqual(['Overwritten: Unknown', '5 of 5: OK']);
   });
 
+  it('has no answer to a write that was lost in a crash', async () => {
+    const pause: Command = { atMs: 90, do: 'pause', node: 'n1', forMs: 100 };
+    const commands: Command[] = [pause, write, { atMs: 110, do: 'crash', node: 'n1' }];
+    expect(await readRows(120, commands)).toEqual(['–: No answer']);
+  });
+
   it('never takes a count for a commit', async () => {
     const commands: Command[] = [write, { atMs: 115, do: 'crash', node: 'n1' }];
     expect(await readRows(1000, commands)).toEqual(['5 of 5, older term: No answer']);

@@ -107,8 +107,10 @@ interface SentWrite {
 /** Pairs each write that a client has sent with its entry. A server handles its requests in order. */
 function listSentWrites(run: RunView, { open, closed }: RequestJournal): readonly SentWrite[] {
   const facts = run.facts.filter(({ event }) => event < run.playhead.event);
-  const refusals = new Set(
-    facts.flatMap((one) => (one.fact === 'refused' ? `${one.node} ${one.index}` : [])),
+  const refusals = new Map(
+    facts.flatMap((one) =>
+      one.fact === 'refused' ? [[`${one.node} ${one.index}`, one.why] as const] : [],
+    ),
   );
   const entries = groupBy(
     [...listToArray(closed), ...open],
@@ -120,8 +122,10 @@ function listSentWrites(run: RunView, { open, closed }: RequestJournal): readonl
     if (command?.do !== 'request' || !('put' in command.op)) return [];
     const { op } = command;
     return one.targets.map((node) => {
-      const isRefused = refusals.has(`${node} ${one.index}`);
-      const queue = isRefused ? [] : entries.get(`${node} ${JSON.stringify(op)}`);
+      const why = refusals.get(`${node} ${one.index}`);
+      // A server that crashes before it reads the request tells the client nothing.
+      const isRefused = why !== undefined && why !== 'crashedFirst';
+      const queue = why === undefined ? entries.get(`${node} ${JSON.stringify(op)}`) : [];
       return { put: op.put, node, isRefused, accepted: queue?.shift() };
     });
   });
