@@ -16,7 +16,7 @@ function findOtherConvention(
       if (value === convention.value) continue;
       const other = findAnswer(applyConvention(scenario, convention, value), algorithm);
       if (other && isCorrectResponse(response, read(other)))
-        return `Your answer is correct under another convention. If your book uses it, set “${convention.label}” to “${label}” below.`;
+        return `Your answer is correct under another convention. If your book uses it, set “${convention.label}” to “${label}” below${convention.storedIn === 'params' ? ', and start again' : ''}.`;
     }
   return undefined;
 }

@@ -149,3 +149,12 @@ it.each(VARIANTS)(
     }
   },
 );
+
+it('asks the same questions however messages are counted', async () => {
+  const scenario: Scenario = { ...BULLY, commands: [{ ...START, node: '6' }] };
+  const listLabels = async (counted: boolean) =>
+    (
+      await ask({ ...scenario, counting: { toCrashedNodes: counted, toSuspectedLeader: counted } })
+    ).map(({ label }) => label);
+  expect(await listLabels(false)).toEqual(await listLabels(true));
+});

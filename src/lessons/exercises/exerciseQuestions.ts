@@ -131,9 +131,12 @@ export async function loadExerciseQuestions(
   const session = runToEnd(scenario, algorithm);
   const answer = session && computeExerciseAnswer(session);
   if (session === null || answer === null) return [];
+  // Answers outlast a change of how messages are counted, so the questions must not depend on it.
+  const { counting, ...uncounted } = scenario;
+  const usual = (counting && findAnswer(uncounted, algorithm)) ?? answer;
   const parts = [
     ...listOutcomeParts(session, answer),
-    ...listCostParts(session, answer, (spec) => isPracticed(practice, spec)),
+    ...listCostParts(session, usual, (spec) => isPracticed(practice, spec)),
   ];
   // The seed also draws a random graph, which is a given.
   const seeds = scenario.topology === undefined ? OTHER_SEEDS : [];
