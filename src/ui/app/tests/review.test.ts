@@ -5,11 +5,8 @@ import { computeCorrectResponse } from '../../../lessons';
 import { goToLessonScene, retryScene } from '../../features/lesson/control/lessonController';
 import { answerQuestion } from '../../features/lesson/control/sceneAnswers';
 import { usesExerciseSheet } from '../../features/lesson/control/sceneDisplayRules';
-import {
-  finishTest,
-  goToNextTestQuestion,
-  setTestAnswer,
-} from '../../features/lesson/control/testAnswers';
+import { finishTest, setTestAnswer } from '../../features/lesson/control/testAnswers';
+import { togglePresentationMode } from '../../features/present/PresentationToolbar';
 import { hasWorkAtRisk } from '../../lib/unsavedWork';
 import { units } from '../../state/catalog/syllabus.precomputed';
 import { findOpenScene, topics } from '../../state/catalog/syllabusProgress';
@@ -30,6 +27,7 @@ import { isCompleted, markCompleted } from '../../state/stores/completedActiviti
 import { pageStore } from '../../state/stores/globalUiStore';
 import { followLessonProgress, saveLessonProgress } from '../../state/stores/lessonProgress';
 import { getLessonStore } from '../../state/stores/lessonStore';
+import { isPresenting } from '../../state/stores/presentationStore';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { installFakeSite, openTab, settle, stored } from '../testing/appInFakeBrowser';
 import { openLessonScene } from '../testing/openLessonScene';
@@ -87,6 +85,15 @@ describe('a result', () => {
     await goTo(tab, at);
     await answer(tab, true);
     expect(listMissed()).toEqual([]);
+  });
+
+  it('stays missed if another tab has answered first', async () => {
+    const tab = await openLessonScene('bully', 'The worst case');
+    const { at, loaded } = getActive(tab);
+    saveLessonProgress({ id: 'bully', at, of: loaded.scenes.length, tried: { [at]: false } });
+    recordResult(WORST_CASE, false);
+    await answer(tab, true);
+    expect(listMissed()).toEqual([WORST_CASE]);
   });
 
   it('stays missed after a hint, and a lecture stores none', async () => {
@@ -221,8 +228,10 @@ describe('the mixed test', () => {
     const instances = listInstances();
     expect(new Set(instances).size).toBe(10);
     setTestAnswer(tab.app, respond(tab, true));
-    goToNextTestQuestion(tab.app);
-    await settle();
+    await goTo(tab, 1);
+    expect([...readResults().keys()]).toEqual([WORST_CASE]);
+    togglePresentationMode(tab.app);
+    expect(isPresenting()).toBe(false);
     setTestAnswer(tab.app, respond(tab, true));
     setTestAnswer(tab.app, respond(tab, false));
     tab = await tab.load();

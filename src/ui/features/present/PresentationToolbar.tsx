@@ -30,6 +30,8 @@ import './presentationMode.css';
 
 export { restorePresentation } from './restoreAfterReload';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
+import { getLessonStore } from '../../state/stores/lessonStore';
+import { isTestRunning } from '../lesson/control/sceneDisplayRules';
 import { setPresenting } from './presentationGuide';
 import { isPresenting, presentationStore } from '../../state/stores/presentationStore';
 
@@ -38,8 +40,12 @@ registerUiTranslations(presentationModeTexts);
 /** The pointer is hidden after this much wall-clock time without movement. */
 const POINTER_IDLE_MS = 3000;
 
-export function togglePresentationMode({ stores, guide }: App): void {
+export function togglePresentationMode(app: App): void {
+  const { stores, guide } = app;
   const present = !isPresenting();
+  const { active } = getLessonStore(app).getState();
+  // Presenting would reveal the answers.
+  if (present && active !== null && isTestRunning(active)) return;
   // The steps of a counterexample are what is presented. In a lesson, they would cover the scene.
   const keepsSteps = stores.view.getState().panel === 'violation' && !guide.getState().ownsRun;
   if (!keepsSteps) stores.view.setState({ panel: null });

@@ -3,6 +3,7 @@ import type { QuestionResponse } from '../../../../lessons';
 import { computeCorrectResponse, getQuestionType, isCorrectResponse } from '../../../../lessons';
 import type { App } from '../../../state/context/appContext';
 import type { SceneResponses } from '../../../state/stores/lessonProgress';
+import { lessonProgressStore } from '../../../state/stores/lessonProgress';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { isAwaitingAnswer, getLessonStore } from '../../../state/stores/lessonStore';
 import { saveProgress, saveResult } from './saveProgress';
@@ -59,8 +60,11 @@ export async function answerQuestion(app: App, response: QuestionResponse): Prom
     hasSecondTry && !isCorrect
       ? withMisses({ ...otherMisses, [active.at]: response })
       : { ...withMisses(otherMisses), responses, response, revealed: true };
+  // Another tab may have answered first.
+  const stored = lessonProgressStore.getState().places.find(({ id }) => id === active.id);
+  const isFirst = !(active.at in { ...(!isPractice(active) && stored?.tried), ...active.tried });
   saveProgress(answered, active.questionIndex ?? active.at);
-  if (!(active.at in active.tried)) saveResult(answered, active.at);
+  if (isFirst) saveResult(answered, active.at);
   getLessonStore(app).setState({ active: answered });
   if (answered.response !== null && !usesExerciseSheet(answered)) await playPastQuestion(app);
 }

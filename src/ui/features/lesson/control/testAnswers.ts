@@ -3,7 +3,6 @@ import type { QuestionResponse } from '../../../../lessons';
 import { computeCorrectResponse, isCorrectResponse } from '../../../../lessons';
 import type { App } from '../../../state/context/appContext';
 import { getLessonStore } from '../../../state/stores/lessonStore';
-import { goToLessonScene } from './lessonController';
 import { saveResult } from './saveProgress';
 
 /** Null withdraws the answer. */
@@ -24,14 +23,6 @@ export function setTestAnswer(app: App, response: QuestionResponse | null): void
       responses: { ...responses, [at]: response },
     },
   });
-}
-
-/** Stores the result at once, so that it counts even if the test is never finished. */
-export function goToNextTestQuestion(app: App): void {
-  const { active } = getLessonStore(app).getState();
-  if (active === null) return;
-  saveResult(active, active.at);
-  goToLessonScene(app, active.at + 1);
 }
 
 export function finishTest(app: App): void {

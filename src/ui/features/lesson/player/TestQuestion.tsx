@@ -5,8 +5,8 @@ import { useTranslation } from 'react-i18next';
 import { Button } from '../../../components/Button';
 import { useApp } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
-import { goToPreviousScene } from '../control/lessonController';
-import { goToNextTestQuestion, setTestAnswer } from '../control/testAnswers';
+import { goToLessonScene, goToPreviousScene } from '../control/lessonController';
+import { setTestAnswer } from '../control/testAnswers';
 import { AnswerField } from './AnswerField';
 import { LessonText } from './LessonText';
 import type { QuestionProps } from './SceneBody';
@@ -22,7 +22,7 @@ export function TestQuestion({ activeLesson, run, ask }: QuestionProps): ReactNo
         className="answer-form"
         onSubmit={(event) => {
           event.preventDefault();
-          if (activeLesson.at in activeLesson.responses) goToNextTestQuestion(app);
+          if (activeLesson.at in activeLesson.responses) goToLessonScene(app, activeLesson.at + 1);
         }}
       >
         <AnswerField
@@ -56,7 +56,7 @@ export function TestNavigation({
       <span className="lesson__on">
         <Button
           variant={isAnswered ? 'primary' : 'quiet'}
-          onPress={() => goToNextTestQuestion(app)}
+          onPress={() => goToLessonScene(app, at + 1)}
         >
           {t(isAnswered ? 'lesson.next' : 'lesson.skip')}
         </Button>
