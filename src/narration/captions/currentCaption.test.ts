@@ -161,6 +161,20 @@ describe('stepping on a phone', () => {
     expect(listCaptions(await runScenarioDocument(ring)).join()).not.toContain('is down');
   });
 
+  it('never says only that the leader is down when several nodes learn of it', async () => {
+    const run = await runScenarioDocument({
+      algorithm: 'etcd',
+      nodes: 5,
+      params: { variant: 'single-key', serversReady: true },
+      network: { delayMs: 10 },
+      commands: [{ atMs: 35, do: 'crash', node: 'n1' }],
+      untilMs: 100,
+    });
+    run.seekEvent(listSteps(run, 0, run.trace.countAt(40_000)).at(-1)!.until);
+    expect(getPausedCaption(run, 116)).toMatch(/ find n1 in the key .*\. However, n1 is down\.$/);
+    expect(getPausedCaption(run, 60)).toMatch(/ find n1 in the key and watch it\.$/);
+  });
+
   it('explains Chubby’s uncounted votes and the master’s own write', async () => {
     const voting = { algorithm: 'chubby', nodes: 5, params: { clients: 0 }, untilMs: 1000 };
     const captions = listCaptions(await runScenarioDocument(voting)).join('\n');

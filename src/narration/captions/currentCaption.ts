@@ -80,7 +80,12 @@ export function getCurrentCaption(
     return { ...alone, phrase: describeEvent(run, event - 1) };
   }
   const caption = describeRunStep(run, step);
-  return { ...caption, more: down ?? caption.more ?? describeCrashedNewLeader(run, event - 1) };
+  const more = down ?? caption.more;
+  const remark = more === null ? describeCrashedNewLeader(run, event - 1) : null;
+  if (remark === null) return { ...caption, more };
+  // An example would take the remark's place.
+  const merged = caption.merged && { ...caption.merged, example: null };
+  return { ...caption, more: remark, isRemark: true, ...(merged && { merged }) };
 }
 
 /** Says that a leader is down, if a message in this event has just made a node follow it. */
@@ -99,7 +104,7 @@ export function formatCaptionText(
   formatText: (phrase: TranslatablePhrase) => string,
   maxLength: number,
 ): string {
-  const { phrase, more, brief, merged } = caption;
+  const { phrase, more, isRemark, brief, merged } = caption;
   const text = merged ? summarizeStep(run, merged, formatText, maxLength) : formatText(phrase);
   if (brief && text.length > maxLength) {
     const [first = text] = splitSentences(text);
@@ -108,7 +113,9 @@ export function formatCaptionText(
   if (more === null) return text;
   const second = formatText(more);
   // The outcome of a merged step says more than its summary.
-  return joinSentences(text, second, run.world.ids, maxLength) ?? (merged ? second : text);
+  return (
+    joinSentences(text, second, run.world.ids, maxLength) ?? (merged && !isRemark ? second : text)
+  );
 }
 
 const MAX_SENTENCES = 2;

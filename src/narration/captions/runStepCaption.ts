@@ -21,6 +21,8 @@ export interface Caption {
   readonly phrase: TranslatablePhrase;
   /** A second sentence, shown if it fits: the event's reason or its outcome. */
   readonly more: TranslatablePhrase | null;
+  /** True if `more` makes no sense without the first sentence. */
+  readonly isRemark?: true;
   /** The time at which the sentence was true, or null if it describes the present. */
   readonly us: Micros | null;
   /** The key event that the caption describes during playback. */
