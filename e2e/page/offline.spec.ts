@@ -63,7 +63,8 @@ test(
     // The offer must outlast the caching, however long that takes.
     await page.evaluate(() => {
       const start = window.setTimeout;
-      window.setTimeout = (run, ms = 0, ...rest) => (ms < 10_000 ? start(run, ms, ...rest) : 0);
+      (window as Window).setTimeout = (run, ms = 0, ...rest) =>
+        ms < 10_000 ? start(run, ms, ...rest) : 0;
     });
     deployNewVersion(site);
 

@@ -122,7 +122,7 @@ export const GRID_TOURS: Readonly<Record<string, Tour>> = {
     await show('rules');
     await openScene(conclave, '#learn=raft', 18, 'A longer log with an older term');
     await show('question');
-    await lesson.finishScene({ title: '', ask: { text: '' } });
+    await lesson.finishScene({ ask: { text: '', options: [] } });
     await show('answer');
     await openScene(conclave, '#learn=raft', 19, 'Make n4 the leader');
     await show('task');

@@ -119,7 +119,7 @@ export class LessonPage {
   }
 
   /** Gives any answer to the scene's question, if it has one, and skips to the scene's end. */
-  async finishScene({ ask }: LessonScene): Promise<void> {
+  async finishScene({ ask }: Pick<LessonScene, 'ask'>): Promise<void> {
     const { page } = this.conclave;
     if (ask?.answer?.type === 'number') {
       await this.panel.locator('input[inputmode=decimal]').fill('1');

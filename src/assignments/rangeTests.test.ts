@@ -9,6 +9,7 @@ import type { Assignment, OtherRun, TestResult } from './types';
 
 const RING = PROGRAM_EXAMPLES['chang-roberts'];
 const ELECT = [{ expect: 'leader' }] as const;
+const LARGE_IDS = { nodes: [1, 90_000, 2].map((priority) => ({ id: String(priority), priority })) };
 
 function runOnce(id: string, run: OtherRun, program: string): Promise<TestResult> {
   const tests = [{ name: 'Test', seeds: 1, steps: ELECT, otherRuns: [run] }];
@@ -34,7 +35,7 @@ it.each([
   ['stepLimit', 'for (let id = 0; id < node.id; id++) for (let i = 0; i < 100; i++);'],
 ])('a program that reaches %s with large IDs fails only an ordinary run', async (kind, code) => {
   const program = edit(RING, ["state.role = 'candidate';", code]);
-  const run = { scenario: { nodes: [1, 90_000, 2] }, steps: ELECT };
+  const run = { scenario: LARGE_IDS, steps: ELECT };
   expect(await runOnce('ring', { ...run, stress: true }, program)).toMatchObject({
     passed: true,
     notes: [expect.stringContaining('was left out')],
@@ -47,7 +48,7 @@ it('any other error fails a stress run', async () => {
     "state.role = 'candidate';",
     "if (node.id > 999) throw 'too large';",
   ]);
-  const run = { scenario: { nodes: [1, 90_000, 2] }, steps: ELECT, stress: true };
+  const run = { scenario: LARGE_IDS, steps: ELECT, stress: true };
   expect(await runOnce('ring', run, program)).toMatchObject({
     programError: { kind: 'exception' },
   });

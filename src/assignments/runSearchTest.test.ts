@@ -100,7 +100,8 @@ it.each([
 });
 
 it('crosses announcements in a cluster with other names, and only if restarts are allowed', async () => {
-  const scenario = { ...BULLY_TASK.scenario, nodes: [40, 7, 900, 12] };
+  const nodes = [40, 7, 900, 12].map((priority) => ({ id: String(priority), priority }));
+  const scenario = { ...BULLY_TASK.scenario, nodes };
   const task = { ...BULLY_TASK, scenario };
   expect((await explore(task, SLOW_WINNER)).finding).not.toBeNull();
   expect((await explore({ ...task, faults: ['crash'] }, SLOW_WINNER)).finding).toBeNull();

@@ -39,7 +39,7 @@ type Row = readonly [top: string, first: string, second: string, output: string,
 
 const expectRow =
   (build: typeof inPython) =>
-  async (...[top, first, second, output, warning = /^$/]: Row) =>
+  async ([top, first, second, output, warning = /^$/]: Row) =>
     expect(await run(build(top, first, second))).toMatchObject({
       output,
       warnings: expect.stringMatching(warning),
@@ -47,7 +47,7 @@ const expectRow =
 
 describe('Python', () => {
   // prettier-ignore
-  it.each<Row>([
+  it.for<Row>([
     ['n = 0', 'global n; n += 1', 'print(n)', '0', /Line 2: .*global variable `n`/],
     ['class Stats: sent = []', 'Stats.sent.append(1)', 'print(Stats.sent)', '[]', /class attribute `sent`/],
     ['D = {1: 0, 2: 0}', 'D[1] = D.pop(1)', 'print(*D)', '1 2', /`D`/],
@@ -57,7 +57,7 @@ describe('Python', () => {
   ])('undoes a change to the top level, and warns: %s', expectRow(inPython));
 
   // prettier-ignore
-  it.each<Row>([
+  it.for<Row>([
     ['def add(seen=[]): seen.append(1); return len(seen)', 'add()', 'self.n = add(); print(self.n)', '1', /default argument `seen`/],
     ['add = (lambda seen: lambda: seen.append(1) or len(seen))([])', 'add()', 'self.n = add()', '', /`seen`/],
     ['from collections import deque; Q = deque()', 'Q.append(1)', 'self.n = len(Q)', '', /`Q`/],
@@ -65,7 +65,7 @@ describe('Python', () => {
   ])('lets a program depend on what 0.3 reset without an error: %s', expectRow(inPython));
 
   // prettier-ignore
-  it.each<Row>([
+  it.for<Row>([
     ['class Phase: ASK = "asking now"', 'self.a = [Phase.ASK]', 'print(self.a[0] is Phase.ASK)', 'True'],
     ['NONE = -1000; HALF = 0.5', 'self.a = {NONE: HALF}', 'print(*[k is NONE and v is HALF for k, v in self.a.items()])', 'True'],
     ['WORST = float("-inf")', 'self.a = WORST', 'print(self.a is WORST)', 'True'],
@@ -78,7 +78,7 @@ describe('Python', () => {
   ])('keeps the identity of a constant, or warns: %s %s', expectRow(inPython));
 
   // prettier-ignore
-  it.each<Row>([
+  it.for<Row>([
     ['import os, sys, xml.dom.minidom as dom; from os import path; from socket import *', 'pass', 'print(sys.maxsize > 0)', 'True', /Line 2: `os` is not available/],
     ['import numpy as np, logging.handlers; from logging import config', 'pass', 'logging.error("a")', 'ERROR:root:a', /Line 2/],
     ['try: import colorama\nexcept ImportError: colorama = None', 'pass', 'print(colorama)', 'None'],
@@ -93,7 +93,7 @@ describe('Python', () => {
   ])('accepts a line that does not affect the algorithm: %s %s', expectRow(inPython));
 
   // prettier-ignore
-  it.each<Row>([
+  it.for<Row>([
     ['import json, enum; K = enum.Enum("K", "A")', 'pass', 'print(json.dumps([{1}, K.A]))', '["{1}", "<K.A: 1>"]', /Line 15: .*TypeError/],
     ['import json', 'try: json.dumps({1})\nexcept TypeError: self.a = 1', 'print(self.a)', '1'],
     ['from typing import dict; from collections.abc import Optional; A = Optional[dict]', 'pass', 'print(dict(a=1))', "{'a': 1}", /Line 2: .*ImportError/],
@@ -106,7 +106,7 @@ describe('Python', () => {
 describe('JavaScript', () => {
   const PHASE = 'const Phase = Object.freeze({ ASK: {}, WAIT: {} });';
   // prettier-ignore
-  it.each<Row>([
+  it.for<Row>([
     [PHASE, 'state.a = Phase.WAIT; state.b = {}', 'node.log(state.a === Phase.WAIT, state.a === Phase.ASK, state.b === Phase.WAIT)', 'true false false'],
     [PHASE, 'state.a = new Set([Phase.ASK])', 'node.log(state.a.has(Phase.ASK))', 'true'],
     [`${PHASE} const isIn = (s, p) => s.a === p;`, 'state.a = Phase.ASK', 'node.log(isIn(state, Phase.ASK))', 'true'],
@@ -122,7 +122,7 @@ describe('JavaScript', () => {
   ])('keeps the identity of a constant, or warns: %s %s', expectRow(inJavaScript));
 
   // prettier-ignore
-  it.each<Row>([
+  it.for<Row>([
     ['', 'state.a = [-Infinity, 2n ** 70n, new Date(5)]', 'node.log(state.a[0], state.a[1], +state.a[2])', '-Infinity 1180591620717411303424n 5'],
     ['', 'state.deep = { mean: 0 }; state.deep.mean /= 0', 'node.log(state.deep)', '{"mean":NaN}', /Line 4: `state.deep.mean` is NaN/],
     ['const lines = new Map();\nfunction note(text) { lines.set(text, 1); }', "note('a')", 'node.log(lines.size)', '0', /Line 2: `lines` is reset/],

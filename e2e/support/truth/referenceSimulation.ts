@@ -166,7 +166,7 @@ export class ReferenceSimulation {
     const checkpoint = this.frames.findLast((one) => one.events <= events) ?? this.frames[0];
     this.restore(checkpoint);
     this.stepTo(events);
-    return this.now(Math.round(ms * 1000), this.nodes());
+    return this.now(Math.round(ms * 1000));
   }
 
   private stepTo(events: number): void {

@@ -74,11 +74,11 @@ it('a What if? switch that changes what a node does has its own row', () => {
     buggy[index]!.flatMap((mutant) => {
       const correct = listTexts(algorithm);
       const hasOwnRow = listTexts(mutant).some((texts, variant) =>
-        mutant.bug?.captionKeys.some(
+        mutant.bug?.captionKeys?.some(
           (key) => findRowTemplate(texts, key) !== findRowTemplate(correct[variant]!, key),
         ),
       );
-      return hasOwnRow || mutant.bug?.captionKeys.length === 0 ? [] : [mutant.bug?.id];
+      return hasOwnRow || mutant.bug?.captionKeys?.length === 0 ? [] : [mutant.bug?.id];
     }),
   );
   expect(unchanged).toEqual([]);

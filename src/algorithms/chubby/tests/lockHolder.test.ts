@@ -45,9 +45,11 @@ it('shows on the card what the master has decided but not yet committed', () => 
     params: { serversReady: true, clients: 1, sessionLeaseMs: 1000 },
     commands: [{ atMs: 200, do: 'crash', node: 'c1' }],
   });
-  const values = new Set();
-  for (let ms = 1; ms < 3000; ms++)
-    values.add(describeStore(run.to(ms).view).card.rows.find(({ id }) => id === 'lock').value.key);
+  const values = new Set<string>();
+  for (let ms = 1; ms < 3000; ms++) {
+    const { value } = describeStore(run.to(ms).view).card!.rows.find(({ id }) => id === 'lock')!;
+    values.add(typeof value === 'string' ? value : value!.key);
+  }
   expect([...values].map((key) => key.replace('store.', ''))).toEqual([
     'free',
     'granting',

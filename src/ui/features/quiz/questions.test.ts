@@ -126,7 +126,7 @@ it('says that a candidate gains no vote, whether the vote is refused or comes to
     const question = findQuestionAt(run, event, []);
     if (question?.trigger !== 'RequestVoteReply') return [];
     const { message, before } = question.step;
-    return `${message!['granted']} to ${(before as { role: string }).role}: ${question.outcome.text}`;
+    return `${message!['granted']} to ${(before as unknown as { role: string }).role}: ${question.outcome.text}`;
   }).flat();
   expect(answers).toContain('false to candidate: Gains no vote and keeps its term');
   expect(answers).toContain('true to candidate: Gains a vote and stays a candidate');

@@ -186,7 +186,12 @@ it('aims the palette’s actions on the leader at a lock’s holder', async () =
   const session = await createTestSession({ algorithm: 'chubby', params: { serversReady: true } });
   session.seekUs(500_000);
   const targets = buildPaletteActionEntries(session, {}, '').flatMap(({ subject, choice }) =>
-    subject.role === 'leader' && choice.command?.node ? [choice.command.node] : [],
+    subject.of === 'node' &&
+    subject.role === 'leader' &&
+    'command' in choice &&
+    'node' in choice.command
+      ? [choice.command.node]
+      : [],
   );
   expect(targets.length).toBeGreaterThan(3);
   expect(new Set(targets)).toEqual(new Set(['lock:holder']));
