@@ -42,6 +42,15 @@ test('a scenario’s future faults can be changed, moved, removed and added to',
     await expectNoAxeViolations(page, 'a partition’s fields');
   });
 
+  await test.step('a refused time does not stay for another fault', async () => {
+    await editor.enterTime('soon');
+    await steps.button(/^Edit: .*300/).click();
+    await expect(editor.time).toHaveValue('300 ms');
+    await expect(editor.error).toHaveCount(0);
+    await steps.button(/^Edit: .*100/).click();
+    await expect(editor.time).toHaveValue('100 ms');
+  });
+
   await test.step('move it with the later fault, past the time limit', async () => {
     await editor.enterTime('soon');
     await expect(editor.error).toContainText('such as 1500 ms');

@@ -56,6 +56,7 @@ function Field({ record, field, onRefused }: FieldProps): ReactNode {
   }
   return (
     <DraftField
+      command={record.index}
       label={label}
       unit={name.endsWith('Ms') ? getTimeUnit(session.scenario) : undefined}
       value={formatFieldValue(value)}
@@ -90,6 +91,7 @@ export function CommandForm({ record, onRefused }: Omit<FieldProps, 'field'>): R
       ))}
       <div className="row row--loose">
         <DraftField
+          command={index}
           label={t('faultEditor.time')}
           value={time.format(record.us)}
           onApply={(text) => time.read(text, move)}

@@ -4,6 +4,8 @@ import { useState } from 'react';
 import { TextField } from '../../components/forms/TextField';
 
 interface DraftFieldProps {
+  /** The index of the edited command. A key would cost the focus when a move changes the index. */
+  readonly command: number;
   readonly label: string;
   readonly value: string;
   readonly unit?: string | undefined;
@@ -11,8 +13,15 @@ interface DraftFieldProps {
   readonly onApply: (text: string) => string | null;
 }
 
-export function DraftField({ label, value, unit, onApply }: DraftFieldProps): ReactNode {
-  const [draft, setDraft] = useState<{ text: string; error: string | null } | null>(null);
+interface Draft {
+  readonly command: number;
+  readonly text: string;
+  readonly error: string | null;
+}
+
+export function DraftField({ command, label, value, unit, onApply }: DraftFieldProps): ReactNode {
+  const [draft, setDraft] = useState<Draft | null>(null);
+  if (draft !== null && draft.command !== command) setDraft(null);
   const apply = (): void => {
     if (draft === null) return;
     const error = draft.text === value ? null : onApply(draft.text);
@@ -27,7 +36,7 @@ export function DraftField({ label, value, unit, onApply }: DraftFieldProps): Re
       autoComplete="off"
       value={draft?.text ?? value}
       error={draft?.error}
-      onChange={(text) => setDraft({ text, error: null })}
+      onChange={(text) => setDraft({ command, text, error: null })}
       onBlur={apply}
       onKeyDown={({ key }) => key === 'Enter' && apply()}
     />
