@@ -15,20 +15,13 @@ interface Props extends Partial<ButtonProps> {
   readonly action: PageActionId;
   /** Shows the label beside the icon. */
   readonly showLabel?: boolean;
-  /** Omits the shortcut hint, for places where shortcuts are inactive. */
-  readonly hideShortcut?: boolean;
 }
 
 /**
  * A button for a page action. Props passed explicitly override the action's default label, icon and
  * other settings.
  */
-export function ActionButton({
-  action: id,
-  showLabel,
-  hideShortcut,
-  ...overrides
-}: Props): ReactNode {
+export function ActionButton({ action: id, showLabel, ...overrides }: Props): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { icon, blocked, go, keys } = getPageAction(id);
@@ -39,7 +32,7 @@ export function ActionButton({
     <Button
       {...(icon !== undefined && { icon })}
       {...(showLabel === true && { children: label })}
-      {...(hideShortcut !== true && keys.length > 0 && { shortcut: getActionShortcut(id) })}
+      {...(keys.length > 0 && { shortcut: getActionShortcut(id) })}
       disabledReason={blockedReason === null ? null : t(blockedReason)}
       onPress={() => go(app, '')}
       {...overrides}

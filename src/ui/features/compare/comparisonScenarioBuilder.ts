@@ -62,7 +62,7 @@ export function listComparableEntries(run: Scenario): readonly AlgorithmEntry[] 
  */
 export function getDefaultComparisonChoice(
   run: Scenario,
-  taken: readonly string[] = [],
+  taken: readonly string[],
 ): ComparisonChoice {
   const others = ['bully', 'raft', 'ring', 'successor-watch', 'chubby-voting', 'zookeeper'].filter(
     (id) => listComparableEntries(run).some((entry) => entry.id === id),

@@ -22,6 +22,7 @@ import { clearSelection } from '../../state/stores/selectionStore';
 import type { App, ActiveComparison, ComparedCluster } from '../../state/context/appContext';
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import type { ComparedRun } from '../../state/stores/comparedRunType';
+import { listCommandEnds } from '../playback/listCommandEnds';
 import { editAllScenarios, loadClusters } from './openClusters';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { advanceToTimeOf } from '../../state/player/seekToStart';
@@ -185,11 +186,9 @@ function showComparison(
 export function haveAllClustersSettled(runs: readonly Session[]): boolean {
   const quietUs = Math.max(...runs.map(getDetectionUs));
   return runs.every((run) => {
-    const { commands, statusChanges, playhead } = run;
+    const { statusChanges, playhead } = run;
     const changeUs = statusChanges[countChanges(statusChanges, playhead.event) - 1]?.us ?? 0;
-    const ends = commands.map(
-      ({ command, us }) => us + (command.do === 'pause' ? 1000 * (command.forMs ?? 0) : 0),
-    );
+    const ends = listCommandEnds(run);
     if (ends.length === 0 || playhead.us < Math.max(changeUs, ...ends) + quietUs) return false;
     return getStatus(run).working !== null || findWhyRunIsStuck(run) !== null;
   });

@@ -3,12 +3,12 @@ import { Bug } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { switchBugOn } from '../../../scenario/bugSettings';
+import { msToUs } from '../../../scenario/parsing/timeUnits';
 import { Segmented } from '../../components/forms/Segmented';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { useApp } from '../../state/context/appContext';
 import { compareWithCorrectAlgorithm, getCorrectScenario } from './bugActions';
 import { openVersion } from './correctedRun';
-import { toMicros } from './story';
 import type { RunExplanation } from './useExplanation';
 
 const VERSIONS = ['bug', 'correct', 'both'] as const;
@@ -28,7 +28,7 @@ export function VersionSwitch({ property, outcome, bug, original }: RunExplanati
       await openVersion(
         app,
         buggy,
-        violation ? toMicros(violation.atMs) : outcome.us,
+        violation ? msToUs(violation.atMs) : outcome.us,
         violation?.event,
       );
     }

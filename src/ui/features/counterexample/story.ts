@@ -5,6 +5,7 @@ import type { Explanation } from '../../../diagnosis/types';
 import type { FoundViolation } from '../../../fuzz/search/types';
 import type { StoryDiagram } from '../../../drawing/steps/storyDiagram';
 import { buildStoryDiagram } from '../../../drawing/steps/storyDiagram';
+import { msToUs } from '../../../scenario/parsing/timeUnits';
 import type { Playhead, RunView } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 
@@ -41,21 +42,19 @@ export interface Story {
 export type StoryViolation = Pick<FoundViolation, 'event' | 'atMs' | 'explanation'> &
   Partial<Pick<FoundViolation, 'nodes'>>;
 
-export const toMicros = (ms: number): Micros => Math.round(ms * 1000);
-
 export function createStory(run: RunView, steps: Story['steps'], outcome: StoryOutcome): Story {
   return { steps, outcome, diagram: buildStoryDiagram(run, steps, outcome.nodes) };
 }
 
 export function getViolatingOutcome(violation: StoryViolation): StoryOutcome {
   const { event, atMs, explanation, nodes = [] } = violation;
-  return { event, us: toMicros(atMs), text: `${explanation}.`, nodes, isViolation: true };
+  return { event, us: msToUs(atMs), text: `${explanation}.`, nodes, isViolation: true };
 }
 
 export const listProgramSteps = ({ steps }: Explanation): readonly StoryStep[] =>
   steps.map((step) => ({
     event: step.event,
-    us: toMicros(step.atMs),
+    us: msToUs(step.atMs),
     text: step.text,
     node: step.node,
     kind: step.isBug

@@ -15,6 +15,7 @@ import { listClockDrifts } from '../../../narration/violations/clockDriftAtViola
 import { formatPhrase } from '../../../narration/phraseFormat';
 import { listViolationSteps } from '../../../narration/violations/violationSteps';
 import { getLoadedProperties } from '../../../properties/registry';
+import { msToUs } from '../../../scenario/parsing/timeUnits';
 import type { Session } from '../../../session/types';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
@@ -22,7 +23,7 @@ import { causeLineStore } from './causeLineStore';
 import type { BuggyOriginal } from './correctedRun';
 import { simulateBuggyOriginal, useBuggyAlgorithm } from './correctedRun';
 import type { Story, StoryOutcome } from './story';
-import { createStory, getViolatingOutcome, listProgramSteps, toMicros } from './story';
+import { createStory, getViolatingOutcome, listProgramSteps } from './story';
 
 export interface RunExplanation extends Story {
   readonly property: string;
@@ -45,7 +46,7 @@ function getSafeOutcome(
   text: string,
 ): StoryOutcome {
   const { atMs, nodes = session.world.candidates } = original?.violation ?? {};
-  const us = atMs === undefined ? session.frontier.us : toMicros(atMs);
+  const us = atMs === undefined ? session.frontier.us : msToUs(atMs);
   if (us > session.frontier.us) session.computeTo(us, MAX_EVENTS_AHEAD);
   return { event: session.trace.countAt(us) - 1, us, text, nodes, isViolation: false };
 }

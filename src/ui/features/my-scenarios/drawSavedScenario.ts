@@ -8,6 +8,7 @@ import { scenarioStorage } from '../../state/drafts/scenarioStorage';
 import { seekToEndOfFirstElection } from '../../state/persistence/openRuns';
 import type { SvgShape } from '../thumbnails/drawThumbnail';
 import { drawThumbnail } from '../thumbnails/drawThumbnail';
+import { requireValue } from '../../lib/labels/formatProblems';
 
 const MAX_EVENTS = 5000;
 
@@ -15,9 +16,7 @@ export async function drawSavedScenario(id: string): Promise<SvgShape> {
   const text = readEntry(scenarioStorage, id)?.body ?? '';
   if ((JSON.parse(text) as Scenario).program !== undefined)
     throw new Error('A program runs only when the user opens it.');
-  const loaded = await loadScenarioFile(text);
-  if (!loaded.ok) throw new Error(loaded.problems[0]?.problem);
-  const { scenario, algorithm } = loaded.value;
+  const { scenario, algorithm } = requireValue(await loadScenarioFile(text));
   await loadProperties(algorithm);
   const session = createSession(scenario, algorithm);
   const faults = session.commands.filter(

@@ -15,6 +15,7 @@ import type { Playhead, Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { completeStep } from '../../state/player/completeStep';
 import { CombinedSession } from '../compare/combinedSession';
+import { listCommandEnds } from '../playback/listCommandEnds';
 import { hasOwnSteps, isStop, iteratePresentedSteps } from './presentedSteps';
 
 /** A search ends after this many failure detection times, beyond the last command. */
@@ -88,12 +89,9 @@ export function findStopAhead(app: App): Playhead | undefined {
   const runs = getRuns(session);
   const frontiers = runs.map(({ frontier }) => frontier);
   const { playhead, commands, scenario } = session;
-  const commandEnds = commands.map(
-    ({ command, us }) => us + (command.do === 'pause' ? 1000 * (command.forMs ?? 0) : 0),
-  );
   const endUs =
     getRunEndUs(scenario) ??
-    Math.max(playhead.us, ...commandEnds, listShownComments(session).at(-1)?.us ?? 0) +
+    Math.max(playhead.us, ...listCommandEnds(session), listShownComments(session).at(-1)?.us ?? 0) +
       SEARCHED_DETECTIONS * getQuietUs(session);
   // Steps grow with the distance, so that a long lease takes few of them.
   // They halt at each command, or the leader bar would count a later fault too early.

@@ -14,6 +14,7 @@ import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { getDetectionUs } from '../../../session/detectionTime';
 import type { RunView, Session } from '../../../session/types';
 import { findTrigger, listDecisions } from '../rules/decisions';
+import { listCommandEnds } from '../playback/listCommandEnds';
 
 /** A search ends this many failure detection times after the last command. */
 const SEARCHED_DETECTIONS = 10;
@@ -119,13 +120,10 @@ export const findQuestionAt = (
   listDecisions(run).flatMap((decision) => buildQuestion(run, decision, event, asked) ?? [])[0];
 
 function getSearchEndUs(run: RunView): Micros {
-  const commandEnds = run.commands.map(
-    ({ command, us }) => us + (command.do === 'pause' ? 1000 * (command.forMs ?? 0) : 0),
-  );
   const quietUs = Math.max(getDetectionUs(run), run.world.ids.length * run.delayUs.max);
   return (
     getRunEndUs(run.scenario) ??
-    Math.max(run.playhead.us, ...commandEnds) + SEARCHED_DETECTIONS * quietUs
+    Math.max(run.playhead.us, ...listCommandEnds(run)) + SEARCHED_DETECTIONS * quietUs
   );
 }
 

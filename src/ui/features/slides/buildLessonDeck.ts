@@ -23,6 +23,7 @@ import { getSceneView } from '../../../lessons/sceneSteps';
 import { hidesPicture, isRulesSlide } from '../../../lessons/slides';
 import { createSession } from '../../../session/createSession';
 import type { Playhead, Session } from '../../../session/types';
+import { requireValue } from '../../lib/labels/formatProblems';
 import { getSceneUrl } from '../../lib/route';
 import { skipStartupEvents } from '../../state/player/seekToStart';
 import { getComparedClusterNames } from '../compare/clusterNames';
@@ -108,9 +109,7 @@ export async function buildLessonDeck(
   { hasDiagram, isWanted }: DeckOptions,
 ): Promise<Deck> {
   const { t } = i18next;
-  const drawn = await instantiateLesson(template, VARIANT_KEY);
-  if (!drawn.ok) throw new Error(drawn.problems.map(({ problem }) => problem).join(' '));
-  const loaded = drawn.value;
+  const loaded = requireValue(await instantiateLesson(template, VARIANT_KEY));
   const { title, about = '', end = '', scenes } = loaded.lesson;
   const varies = hasVariants(template);
   const warnings = varies ? [t('slides.variant')] : [];

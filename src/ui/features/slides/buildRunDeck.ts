@@ -20,6 +20,7 @@ import { getDetectionUs } from '../../../session/detectionTime';
 import type { Session } from '../../../session/types';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import { getAlgorithmName } from '../../state/context/algorithmName';
+import { listCommandEnds } from '../playback/listCommandEnds';
 import type { DeckOptions } from './deckBuilding';
 import { createTitleSlide, mapInTimeSlices } from './deckBuilding';
 import { createSlideLink } from './slideLinks';
@@ -42,12 +43,7 @@ const QUIET_DETECTIONS = 3;
 /** Returns where each step ends, until the run settles after its last command, or has too many steps. */
 async function listStepEnds(run: Session, isWanted: () => boolean): Promise<readonly number[]> {
   const quietUs = QUIET_DETECTIONS * Math.max(getDetectionUs(run), run.delayUs.max);
-  let lastUs = Math.max(
-    0,
-    ...run.commands.map(({ command, us }) =>
-      command.do === 'pause' ? us + 1000 * (command.forMs ?? 0) : us,
-    ),
-  );
+  let lastUs = Math.max(0, ...listCommandEnds(run));
   const ends: number[] = [];
   await runInTimeSlices(() => {
     const toUs = lastUs + quietUs;

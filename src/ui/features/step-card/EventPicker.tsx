@@ -57,7 +57,7 @@ export function EventPicker(props: EventPickerProps): ReactNode {
   if (events.length <= MAX_SEGMENTS) return <EventSegments {...props} />;
   const label = t('card.picker.place', { place: events.indexOf(event) + 1, total: events.length });
   return (
-    <DropdownButton label={label} className="step-card__menu" items={<EventMenuItems {...props} />}>
+    <DropdownButton label={label} items={<EventMenuItems {...props} />}>
       {label}
       <ChevronDown size={16} aria-hidden />
     </DropdownButton>

@@ -8,6 +8,7 @@ import { evaluateAnswerOptions, startSceneDryRun } from '../../../../lessons';
 import { CONDITION_SEARCH_LIMIT_MS } from '../../../../lessons/limits';
 import { anchorComment } from '../../../../comments/anchorComment';
 import { findWholeStep, getPlacedComments } from '../../../../comments/placeComments';
+import { RUN_START } from '../../../../measure/statusHistory';
 import { findStepAt } from '../../../../narration/steps/stepList';
 import { msToUs } from '../../../../scenario/buildRunSpec';
 import { withFixedKey } from '../../../../scenario/commandKey';
@@ -18,7 +19,7 @@ import type { CommandRecord, Playhead, Session } from '../../../../session/types
 import { runInTimeSlices } from '../../../lib/timeSlicing';
 import type { DraftSceneChange } from './draftEdits';
 import type { DraftScene } from './lessonDraft';
-import { getPositionAfter, isPosition, RUN_START, toSceneBoundary } from './sceneBoundaries';
+import { getPositionAfter, isPosition, toSceneBoundary } from './sceneBoundaries';
 import { createLessonSceneSession } from './simulateScenePreview';
 import { getSceneRange, hasRules } from './stepEdits';
 

@@ -6,6 +6,7 @@ import { describeRunStep } from '../../../../narration/captions/runStepCaption';
 import type { DemoStop } from '../../../../comments/listStops';
 import { findWholeStep } from '../../../../comments/placeComments';
 import { countStartupEvents } from '../../../../lib/countStartupEvents';
+import { RUN_START } from '../../../../measure/statusHistory';
 import { formatPhrase } from '../../../../narration/phraseFormat';
 import { describeRow, formatRow } from '../../../../narration/steps/rowText';
 import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
@@ -13,7 +14,7 @@ import { truncateWithEllipsis } from '../../../../scenario/validation/validation
 import type { Session } from '../../../../session/types';
 import { createPhraseTranslator } from '../../../lib/translateCaptions';
 import { makeUniqueTitle } from './lessonDraft';
-import { getPositionAfter, RUN_START, toSceneBoundary } from './sceneBoundaries';
+import { getPositionAfter, toSceneBoundary } from './sceneBoundaries';
 
 function describeStop(run: Session, { until, say }: DemoStop): { title: string; text: string } {
   if (until <= countStartupEvents(run) && say !== null)

@@ -3,8 +3,6 @@ import type { SceneBoundary } from '../../../../lessons';
 import { findFirstMatchingEvent } from '../../../../session/goals/findMatchingEvents';
 import type { Playhead, Session } from '../../../../session/types';
 
-export const RUN_START: Playhead = { event: 0, us: 0 };
-
 /** Between them, these conditions count the events of all steps. */
 const COUNTED_CONDITIONS = ['acts', 'lost'] as const;
 

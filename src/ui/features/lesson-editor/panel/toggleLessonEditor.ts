@@ -3,7 +3,11 @@ import { markSuggestionDone } from '../../../state/stores/completedSuggestionsSt
 import { showNotice } from '../../../state/stores/noticeStore';
 import type { App } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
-import { isEditingLesson, getLessonStore } from '../../../state/stores/lessonStore';
+import {
+  isEditingLesson,
+  getLessonAsWritten,
+  getLessonStore,
+} from '../../../state/stores/lessonStore';
 import { isKeyWithheld } from '../../../state/stores/ownHomework';
 import { getDefaultLessonTitle } from '../drafts/buildLesson';
 import { createHomeworkDraft } from '../drafts/lessonDraft';
@@ -42,9 +46,9 @@ export function openHomeworkEditor(app: App): void {
 }
 
 /** A user who opens the editor from a lesson may want to edit a copy of that lesson. */
-function offerCopy(app: App, { id, loaded, instance }: ActiveLesson): void {
-  if (id === getDraftProgressId()) return;
-  const { lesson } = instance?.template ?? loaded;
+function offerCopy(app: App, active: ActiveLesson): void {
+  if (active.id === getDraftProgressId()) return;
+  const { lesson } = getLessonAsWritten(active);
   const way = { key: 'writing.copyIt', go: () => void editCopy(app, lesson) };
   showNotice({ key: 'writing.left', values: { title: lesson.title }, tone: 'info', way });
 }

@@ -17,6 +17,7 @@ import {
   loadStudentWork,
 } from '../../../state/stores/homeworkStore';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
+import { getLessonAsWritten } from '../../../state/stores/lessonStore';
 import { exitLesson } from '../../../features/lesson/control/lessonMode';
 import { LessonText } from '../../../features/lesson/player/LessonText';
 import { openLessonInstance } from '../../../features/lesson/control/openLessonInstance';
@@ -31,11 +32,11 @@ interface Props {
 }
 
 export function StudentIdScreen({ activeLesson, onDone }: Props): ReactNode {
-  const { loaded, instance, at } = activeLesson;
+  const { instance, at } = activeLesson;
   const app = useApp();
   const { t } = useTranslation();
   const idField = useRef<HTMLInputElement>(null);
-  const { lesson } = instance?.template ?? loaded;
+  const { lesson } = getLessonAsWritten(activeLesson);
   const current = instance?.key === null ? null : homeworkStore.getState().student;
   const [id, setId] = useState(current?.id ?? '');
   const [typedName, setTypedName] = useState<string | null>(null);
