@@ -151,6 +151,34 @@ test('a lesson counts first answers, also after starting again', FULL, async ({ 
   expect(await lms.submit()).toBe('75');
 });
 
+test('a lesson keeps its submitted score when it gains a question', FULL, async ({ page }) => {
+  const options = [
+    { text: 'Right', right: true },
+    { text: 'Wrong', right: false },
+  ];
+  const scenario = { v: 2, algorithm: 'bully', nodes: 3, untilMs: 5 };
+  const exportLesson = (...titles: string[]): Promise<Buffer> => {
+    const scenes = titles.map((title) => ({ title, scenario, ask: { text: 'Which?', options } }));
+    return exportWithCli({ v: 1, title: 'Growing', scenes }, '--resubmit');
+  };
+  const lms = await launch(page, await exportLesson('Old'));
+  await lms.button(/Right/).click();
+  await lms.button('Finish').click();
+  expect(await lms.submit()).toBe('100');
+  // Now only the LMS knows the score.
+  await lms.button(/^(Restart|Start)/).click();
+  await expect(lms.button(/Wrong/)).toBeVisible();
+  await expect(lms.bar).toContainText('Saved');
+  await lms.upload(await exportLesson('Old', 'New'));
+  await lms.visit();
+  await lms.button(/Right/).click();
+  await lms.button('Submit').click();
+  await expect(lms.dialog).toContainText(/1 of 2.*you keep your earlier score of 100%/);
+  await expect(lms.dialog).not.toContainText('even if it is lower');
+  await lms.button('Close').click();
+  expect(await lms.submit()).toBe('100');
+});
+
 test('homework resumes at a step, and grades a task that continues it', FULL, async ({ page }) => {
   const scenario = { v: 2, algorithm: 'bully', nodes: 3, initial: { leader: 'n3' }, untilMs: 9000 };
   const task = { text: 'Elect n2.', goal: { when: 'seated', node: 'n2' }, actions: ['crash'] };

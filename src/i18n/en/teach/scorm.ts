@@ -57,6 +57,7 @@ export const scormTexts = {
   'submit.reached': 'You have reached scene {{done}} of {{all}}.',
   'submit.lesson':
     'Points for first answers and solved tasks: {{total}} of {{max}}. Questions and tasks still open: {{open}}.',
+  'submit.kept': 'The lesson was updated, so you keep your earlier score of {{score}}%.',
   'submit.practice':
     'Correct on the first try: {{right}} of {{all}}. Until you have answered {{least}}, unanswered questions count as incorrect.',
   'submit.program':

@@ -46,6 +46,7 @@ export function SubmitDialog(): ReactNode {
   const isDone =
     score !== null && (!allowsResubmission || (result !== null && result !== 'refused'));
   const { progress, assessment, error } = useScoring(isDone ? null : player);
+  const canLowerScore = !isDone && score !== null && score > (assessment?.keptScore ?? -1);
   const rule = allowsResubmission ? 'submit.again' : isDone ? 'submit.final' : 'submit.once';
   return (
     <div className="stack stack--loose">
@@ -56,8 +57,7 @@ export function SubmitDialog(): ReactNode {
       </p>
       {progress !== undefined && <ProgressBar label={t('submit.scoring')} value={progress} />}
       <p>
-        {t(isPreview ? 'submit.preview' : rule)}{' '}
-        {!isDone && score !== null && t('submit.replaces', { score })}
+        {t(isPreview ? 'submit.preview' : rule)} {canLowerScore && t('submit.replaces', { score })}
       </p>
       {isWithoutCredit && (
         <p className="callout">

@@ -10,6 +10,8 @@ export interface Assessment {
   readonly summary: string;
   /** A link from which the lecturer can grade the work again. */
   readonly link?: string;
+  /** A percentage from before the package was replaced. `share` is never below it. */
+  readonly keptScore?: number;
 }
 
 export interface ActivityPlayer {
@@ -30,6 +32,8 @@ export interface PlayerContext extends PackagedActivity {
   readonly student: Student;
   /** What `getWork` returned on the last visit, if anything. */
   readonly saved: unknown;
+  /** The percentage that the LMS holds as the visit begins. */
+  readonly submittedScore: number | null;
   /** Call when the work may have changed. */
   readonly onChange: () => void;
 }

@@ -3,6 +3,7 @@ import i18next from 'i18next';
 import type { Lesson } from '../../../lessons';
 import { instantiateLesson, readLessonText } from '../../../lessons';
 import { sumPoints } from '../../../lessons/sumPoints';
+import { hashText } from '../../../lib/rollingHash';
 import { downloadText, toFileName } from '../../lib/download';
 import { requireValue } from '../../lib/labels/formatProblems';
 import { builtInLessons } from '../../state/catalog/lessons.precomputed';
@@ -10,6 +11,7 @@ import { findMovedScenes, followMovedScenes } from '../../state/stores/lessonPro
 import type { ActiveLesson, LessonInstance } from '../../state/stores/lessonStore';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
 import type { ActivityPlayer, Assessment, PlayerContext } from './activityPlayer';
+import { toPercent } from './lmsRecord';
 import { getLessonStore } from '../../state/stores/lessonStore';
 
 interface Progress
@@ -25,12 +27,26 @@ interface Progress
   readonly of?: number;
 }
 
+/** What a lesson saves beside its progress, since version 0.5. Scores are percentages. */
+interface SavedLesson extends Progress {
+  /** The hash of the lesson's text, which shows that the package was replaced. */
+  readonly edition?: number;
+  /** What the progress is worth in that edition. */
+  readonly score?: number;
+  readonly keptScore?: number;
+}
+
 /** A lecturer can replace a built-in lesson's package with a new export, in which scenes and options have moved. */
-function upgradeProgress(saved: Progress, { title, scenes }: Lesson): Progress {
+function findMoves({ of }: Progress, { title, scenes }: Lesson): readonly number[] | undefined {
   const id = builtInLessons.find((one) => one.title === title)?.id ?? '';
-  const indexes = findMovedScenes(id, saved.of);
-  if (indexes?.at(-1) !== scenes.length || saved.of === scenes.length) return saved;
-  const move = (at: number): number => indexes[at] ?? scenes.length;
+  const indexes = findMovedScenes(id, of);
+  return indexes?.at(-1) === scenes.length && of !== scenes.length ? indexes : undefined;
+}
+
+function upgradeProgress(saved: Progress, lesson: Lesson): Progress {
+  const indexes = findMoves(saved, lesson);
+  if (indexes === undefined) return saved;
+  const move = (at: number): number => indexes[at] ?? lesson.scenes.length;
   return {
     ...followMovedScenes(saved, indexes),
     furthest: move(saved.furthest),
@@ -38,7 +54,10 @@ function upgradeProgress(saved: Progress, { title, scenes }: Lesson): Progress {
   };
 }
 
-function assessLesson({ scenes }: Lesson, { tried, solved, furthest }: Progress): Assessment {
+function assessLesson(
+  { scenes }: Pick<Lesson, 'scenes'>,
+  { tried, solved, furthest }: Progress,
+): Assessment {
   const parts = scenes.flatMap(({ ask, task }, at) => [
     ...(ask
       ? [{ points: ask.points ?? 1, isEarned: tried[at] === true, isDone: at in tried }]
@@ -58,6 +77,21 @@ function assessLesson({ scenes }: Lesson, { tried, solved, furthest }: Progress)
   const total = sumPoints(parts.map(({ points, isEarned }) => (isEarned ? points : 0)));
   const open = parts.filter(({ isDone }) => !isDone).length;
   return { share: total / max, summary: i18next.t('submit.lesson', { total, max, open }) };
+}
+
+/** Versions 0.3 and 0.4 saved no score, so it is computed from the scenes that the lesson had then. */
+function findFormerScore(saved: SavedLesson, lesson: Lesson): number {
+  if (saved.score !== undefined) return saved.score;
+  const moved = findMoves(saved, lesson)?.flatMap((at) => lesson.scenes[at] ?? []);
+  const scenes = moved ?? lesson.scenes.slice(0, saved.of);
+  return toPercent(assessLesson({ scenes }, saved).share);
+}
+
+function raiseToKeptScore(earned: Assessment, keptScore: number): Assessment {
+  if (keptScore === 0) return earned;
+  if (toPercent(earned.share) >= keptScore) return { ...earned, keptScore };
+  const summary = `${earned.summary} ${i18next.t('submit.kept', { score: keptScore })}`;
+  return { share: keptScore / 100, summary, keptScore };
 }
 
 function assessPractice({ scenes }: Lesson, { earlierResults, tried }: Progress): Assessment {
@@ -83,9 +117,15 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
     solved: [],
     furthest: 0,
   };
-  let progress = (context.saved ?? fresh) as Progress;
-  if (purpose === 'lesson') progress = upgradeProgress(progress, template.lesson);
-  let { lesson } = requireValue(await instantiateLesson(template, progress.key));
+  const edition = hashText(context.text);
+  const saved = (context.saved ?? { ...fresh, edition }) as SavedLesson;
+  let { lesson } = requireValue(await instantiateLesson(template, saved.key));
+  let progress: Progress = saved;
+  let { keptScore = 0 } = saved;
+  if (purpose === 'lesson' && saved.edition !== edition) {
+    keptScore = Math.max(keptScore, findFormerScore(saved, lesson), context.submittedScore ?? 0);
+    progress = upgradeProgress(saved, lesson);
+  }
   getLessonStore(app).subscribe(({ active }) => {
     if (!active?.instance) return;
     const {
@@ -116,7 +156,13 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
     context.onChange();
   });
   const assess = (): Assessment =>
-    (purpose === 'practice' ? assessPractice : assessLesson)(lesson, progress);
+    purpose === 'practice'
+      ? assessPractice(lesson, progress)
+      : raiseToKeptScore(assessLesson(lesson, progress), keptScore);
+  const getWork = (): SavedLesson =>
+    purpose === 'practice'
+      ? progress
+      : { ...progress, edition, keptScore, score: toPercent(assessLesson(lesson, progress).share) };
   return {
     title,
     open: () => {
@@ -127,7 +173,7 @@ export async function createPlayer(context: PlayerContext): Promise<ActivityPlay
         { id: `file ${title}`, at, tried, responses },
       );
     },
-    getWork: () => progress,
+    getWork,
     assess: async () => assess(),
     download: () =>
       downloadText(

@@ -1,4 +1,5 @@
 /** One student's work and score, as the LMS keeps them. */
+import { roundDecimal } from '../../../lib/roundDecimal';
 import {
   compressToUrlFragment,
   decompressUrlFragment,
@@ -17,6 +18,8 @@ export type SaveResult = 'saved' | 'tooLarge' | 'refused';
 const GUARANTEED_LENGTH = 4096;
 const MAX_WORK_BYTES = 4 * 1024 * 1024;
 const WORK_FORMAT = { prefix: 'conclave1:', of: 'submission' } as const;
+
+export const toPercent = (share: number): number => roundDecimal(100 * share, 2);
 
 export class LmsRecord {
   private hasUnconfirmedScore = false;

@@ -1,7 +1,6 @@
 /** Opens a package's activity for the student whom the LMS names, saves the work there, and reports the score. */
 import i18next from 'i18next';
 import { createStore } from 'zustand/vanilla';
-import { roundDecimal } from '../../../lib/roundDecimal';
 import { scormTexts } from '../../../i18n/en/teach/scorm';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import type { PackagedActivity } from '../../../grading/scorm/packagedActivity';
@@ -12,7 +11,7 @@ import type { ActivityPlayer, Assessment } from './activityPlayer';
 import { connectToLms } from './lmsConnection';
 import type { SaveStatus } from './lmsAutosave';
 import { createLmsAutosave } from './lmsAutosave';
-import { LmsRecord } from './lmsRecord';
+import { LmsRecord, toPercent } from './lmsRecord';
 import { accessRescuedWork } from './rescuedWork';
 
 registerUiTranslations(scormTexts);
@@ -81,6 +80,7 @@ export async function startScormSession({ apps, shown }: App['router']): Promise
     app: apps[appId],
     student,
     saved: saved?.work,
+    submittedScore: record.readScore(),
     onChange: () => schedule(),
   });
   const { save, schedule } = createLmsAutosave({
@@ -96,7 +96,7 @@ export async function startScormSession({ apps, shown }: App['router']): Promise
   const isWithoutCredit =
     canSubmit && (lms.read('core.credit') === 'no-credit' || lessonMode === 'review');
   const submit = async ({ share, link }: Assessment): Promise<SubmitResult> => {
-    const score = roundDecimal(100 * share, 2);
+    const score = toPercent(share);
     save();
     if (!(await record.submitScore(score))) return 'refused';
     scormSessionStore.setState({ score, isScoreInDoubt: isWithoutCredit });

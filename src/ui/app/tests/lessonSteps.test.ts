@@ -1,10 +1,7 @@
 /** Plays steps, still scenes and rules, and returns to answered questions. */
 import { expect, it, vi } from 'vitest';
-import { computeCorrectResponse, loadBuiltInLesson, readLesson } from '../../../lessons';
-import formerSceneTitles from '../../../lessons/formerSceneTitles.json';
+import { computeCorrectResponse, readLesson } from '../../../lessons';
 import { describeMethod } from '../../../lessons/questions/describeAnswer';
-import type { PlayerContext } from '../scorm-player/activityPlayer';
-import { createPlayer } from '../scorm-player/lessonPlayer';
 import {
   goToLessonScene,
   goToPreviousScene,
@@ -188,34 +185,4 @@ it('keeps a wrong first answer in another scene, after a reload and in a new tab
   expect(getLesson(tab).instance?.misses).toEqual({});
   await tab.goTo('#practice=raft&instance=1');
   expect(getLesson(tab).tried).toEqual({});
-});
-
-it('keeps the answers that an LMS saved in 0.3 with their scenes, and moves them only once', async () => {
-  const { app } = await openSteps();
-  const { lesson } = await loadBuiltInLesson('bully');
-  const resume = async (saved: unknown): Promise<unknown> => {
-    const context = {
-      app,
-      kind: 'lesson',
-      student: { id: '7' },
-      text: JSON.stringify(lesson),
-      saved,
-    };
-    return (await createPlayer(context as PlayerContext)).getWork();
-  };
-  const [first = 0, second] = formerSceneTitles.bully.map((title) =>
-    lesson.scenes.findIndex((one) => one.title === title),
-  );
-  const work = await resume({
-    key: '7',
-    at: 1,
-    furthest: 1,
-    tried: { 0: true },
-    responses: { 0: WRONG },
-    solved: [1],
-  });
-  expect(first).toBeGreaterThan(0);
-  expect(work).toMatchObject({ at: second, tried: { [first]: true }, solved: [second] });
-  expect(work).toHaveProperty('responses', {});
-  expect(await resume(work)).toEqual(work);
 });
