@@ -29,7 +29,7 @@ export class SvgPath2D {
 
 const ANCHORS: { readonly [align: string]: string } = { center: 'middle', right: 'end' };
 
-/** The distance from the vertical middle of the text to its baseline, in em. */
+/** Text is placed by its vertical middle. This is the distance from the middle to the baseline, in em. */
 const BASELINE_OFFSET_EM = 0.34;
 
 export class SvgCanvasContext {
@@ -86,11 +86,6 @@ export class SvgCanvasContext {
   set textAlign(align: string) {
     this.state.textAlign = align;
   }
-  /** Ignored, because the painter always uses `middle`. */
-  set textBaseline(_: 'middle') {}
-
-  /** Ignored, because an SVG needs no scaling to device pixels. */
-  setTransform(): void {}
 
   save(): void {
     this.savedStates.push({ ...this.state });

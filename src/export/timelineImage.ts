@@ -7,12 +7,7 @@ import { KEY_EVENT_KINDS } from '../narration/key-events/keyEvent';
 import { getKeyEvents } from '../narration/key-events/keyEventList';
 import { TimelinePainter } from '../render/timeline/timelinePainter';
 import { readTimelineColors } from '../render/timeline/timelineStyles';
-import { MessageHistogram } from '../drawing/timeline/messageHistogram';
-import { TimelineMessageIndex } from '../drawing/timeline/messageIndex';
-import { TimelineMessageClassifier } from '../drawing/timeline/messageClassifier';
 import { buildTimelineScene } from '../drawing/timeline/buildTimelineScene';
-import { NodeStatusHistory } from '../drawing/timeline/nodeStatusHistory';
-import type { TimelineScene, TimelineViewOptions } from '../drawing/timeline/types';
 import type { TimeWindow } from '../drawing/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { renderReactToSvgTree } from './reactToSvg';
@@ -25,23 +20,6 @@ import type { ExportTextFormatter } from './exportTextFormatter';
 import { SvgNode, appendSvgNode } from './svgTree';
 
 const ID = 'timeline';
-
-/**
- * Builds the timeline in two passes. The first pass finds the visible messages of unknown kind, and
- * the second runs after a replay has classified them.
- */
-function buildResolvedTimeline(run: RunView, view: TimelineViewOptions): TimelineScene {
-  const index = new TimelineMessageIndex(run);
-  index.extend();
-  const kinds = new TimelineMessageClassifier(run);
-  const spans = new NodeStatusHistory(run);
-  spans.extend();
-  const sources = { run, index, kinds, spans, bins: new MessageHistogram(index) };
-  const first = buildTimelineScene(sources, view);
-  if (first.unknown.length === 0) return first;
-  for (const sent of first.unknown) kinds.resolve(sent);
-  return buildTimelineScene(sources, view);
-}
 
 const MARGIN = 24;
 const LEGEND_GAP = 8;
@@ -66,7 +44,7 @@ export function drawTimeline(
   );
   const plotHeight =
     height - TOP - legend.height - LEGEND_GAP - (legend.height > 0 ? MARGIN / 2 : 0);
-  const picture = buildResolvedTimeline(run, {
+  const picture = buildTimelineScene(run, {
     window,
     width,
     height: plotHeight,
@@ -88,7 +66,7 @@ export function drawTimeline(
     (px) => context.tile(px) as unknown as HTMLCanvasElement,
     (d) => new SvgPath2D(d) as unknown as Path2D,
   );
-  painter.paint(picture, readTimelineColors(token, ''), 1);
+  painter.paint(picture, readTimelineColors(token));
   const below = appendSvgNode(shape, 'g', {
     transform: `translate(${MARGIN} ${TOP + plotHeight + LEGEND_GAP})`,
   });

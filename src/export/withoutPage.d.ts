@@ -42,8 +42,6 @@ interface CanvasRenderingContext2D {
   globalAlpha: number;
   font: string;
   textAlign: string;
-  textBaseline: string;
-  setTransform(a: number, b: number, c: number, d: number, e: number, f: number): void;
   save(): void;
   restore(): void;
   translate(x: number, y: number): void;

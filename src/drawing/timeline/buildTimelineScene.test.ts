@@ -8,31 +8,16 @@ import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../scenario/types';
 import type { Session } from '../../session/types';
 import { estimateTextWidth } from '../fontMetrics';
-import { MessageHistogram } from './messageHistogram';
-import { TimelineMessageIndex } from './messageIndex';
-import { TimelineMessageClassifier } from './messageClassifier';
-import type { TimelineSources } from './buildTimelineScene';
 import {
   buildTimelineScene,
   MAX_TIMELINE_MESSAGE_LINES,
   timeToTimelineX,
   timelineLaneToY,
 } from './buildTimelineScene';
-import { NodeStatusHistory } from './nodeStatusHistory';
 import type { TimelineViewOptions, MessageLineEnd } from './types';
-import { isEventSymbolAlwaysShown } from '../../narration/key-events/keyEvent';
+import { KEY_EVENT_KINDS, isEventSymbolAlwaysShown } from '../../narration/key-events/keyEvent';
 import { getKeyEvents } from '../../narration/key-events/keyEventList';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
-
-function createSources(run: Session): TimelineSources {
-  const index = new TimelineMessageIndex(run);
-  index.extend();
-  const kinds = new TimelineMessageClassifier(run);
-  for (let sent = 0; sent < Math.min(2000, index.sends); sent++) kinds.resolve(sent);
-  const spans = new NodeStatusHistory(run);
-  spans.extend();
-  return { run, index, kinds, spans, bins: new MessageHistogram(index) };
-}
 
 function createView(fromUs: number, spanUs: number): TimelineViewOptions {
   return {
@@ -79,10 +64,12 @@ async function createRunWithEveryFate(): Promise<Session> {
 describe('message lines', () => {
   it('run from send to end, with the icon for their outcome', async () => {
     const run = await createRunWithEveryFate();
-    const sources = createSources(run);
     const seen = new Set<string>();
+    const queued = new Set<number>();
+    for (let event = 0; event < run.trace.length; event++)
+      if (run.trace.kind(event) === 'arrive') queued.add(run.trace.messageOf(event));
     for (let fromUs = 0; fromUs < run.frontier.us; fromUs += 250_000) {
-      const scene = buildTimelineScene(sources, createView(fromUs, 400_000));
+      const scene = buildTimelineScene(run, createView(fromUs, 400_000));
       const { plot } = scene;
       for (const line of scene.lines) {
         const { from, to, sentUs, fate, endedUs } = run.trace.sent(line.sent);
@@ -97,7 +84,7 @@ describe('message lines', () => {
         const overUs = endedUs < 0 ? run.frontier.us : endedUs;
         expect(line.waitsX).toBeCloseTo(timeToTimelineX(plot, overUs), 3);
         expect(line.x2).toBeLessThanOrEqual(line.waitsX + 0.001);
-        if (sources.index.arrived[line.sent] === -1) expect(line.x2).toBeCloseTo(line.waitsX, 3);
+        if (!queued.has(line.sent)) expect(line.x2).toBeCloseTo(line.waitsX, 3);
       }
     }
     for (const fate of Object.keys(LINE_ENDS_BY_FATE)) expect(seen, fate).toContain(fate);
@@ -105,21 +92,24 @@ describe('message lines', () => {
 
   it('include every message in the window', async () => {
     const run = await createRunWithEveryFate();
-    const sources = createSources(run);
-    const scene = buildTimelineScene(sources, createView(900_000, 500_000));
-    const expected: number[] = [];
-    for (let sent = 0; sent < run.trace.sends; sent++) {
-      const { sentUs, endedUs } = run.trace.sent(sent);
-      if (sentUs <= 1_400_000 && (endedUs < 0 || endedUs >= 900_000)) expected.push(sent);
+    for (let fromUs = 0; fromUs < 5_000_000; fromUs += 173_000) {
+      for (const spanUs of [1000, 60_000, 900_000]) {
+        const { lines } = buildTimelineScene(run, createView(fromUs, spanUs));
+        const expected: number[] = [];
+        for (let sent = 0; sent < run.trace.sends; sent++) {
+          const { sentUs, endedUs } = run.trace.sent(sent);
+          if (sentUs <= fromUs + spanUs && (endedUs < 0 || endedUs >= fromUs)) expected.push(sent);
+        }
+        expect(lines.map(({ sent }) => sent)).toEqual(expected);
+      }
     }
-    expect(scene.lines.map(({ sent }) => sent)).toEqual(expected);
   });
 
   it('never extend beyond the simulated time', async () => {
     const run = await createTestSession({ seed: '5' });
     run.seekUs(400_000);
     while (run.flights().length < 2) run.stepForward();
-    const scene = buildTimelineScene(createSources(run), createView(200_000, 400_000));
+    const scene = buildTimelineScene(run, createView(200_000, 400_000));
     const edge = timeToTimelineX(scene.plot, run.frontier.us) + 0.001;
     expect(scene.lines.some(({ end }) => end === 'flying')).toBe(true);
     for (const { x2, waitsX } of scene.lines) expect(Math.max(x2, waitsX)).toBeLessThan(edge);
@@ -135,16 +125,16 @@ describe('message lines', () => {
     };
     const run = await createTestSession(busy);
     run.seekUs(3_000_000);
-    const sources = createSources(run);
-    const scene = buildTimelineScene(sources, createView(0, 3_000_000));
+    const scene = buildTimelineScene(run, createView(0, 3_000_000));
     expect(run.trace.sends).toBeGreaterThan(MAX_TIMELINE_MESSAGE_LINES);
     expect(scene.lines).toEqual([]);
     expect(scene.bands).toHaveLength(9);
     const always = getKeyEvents(run).all.filter(isEventSymbolAlwaysShown);
-    const drawn = scene.marks.map(({ event }) => event);
+    const drawn = scene.marks.map(({ x, sign }) => [x, sign]);
     expect(always.length).toBeGreaterThan(2);
-    for (const { event } of always) expect(drawn).toContain(event);
-    const near = buildTimelineScene(sources, createView(1_490_000, 60_000));
+    for (const { us, kind } of always)
+      expect(drawn).toContainEqual([timeToTimelineX(scene.plot, us), KEY_EVENT_KINDS[kind].symbol]);
+    const near = buildTimelineScene(run, createView(1_490_000, 60_000));
     expect(near.bands).toEqual([]);
     expect(near.lines.length).toBeGreaterThan(20);
   });
@@ -153,11 +143,10 @@ describe('message lines', () => {
 describe('timeline labels', () => {
   it('never overlap', async () => {
     const run = await createRunWithEveryFate();
-    const sources = createSources(run);
     let seen = 0;
     for (let fromUs = 0; fromUs < 4_500_000; fromUs += 90_000) {
       const view = createView(fromUs, 250_000);
-      const { words, names, ticks } = buildTimelineScene(sources, view);
+      const { words, names, ticks } = buildTimelineScene(run, view);
       const boxes = words.map(({ text, x, y, align }) => {
         const width = estimateTextWidth(text, 13);
         const left = align === 'center' ? x - width / 2 : x;

@@ -3,6 +3,7 @@
  * the run and the display settings.
  */
 import { ticks } from 'd3';
+import type { SentMessageRecord } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import {
   KEY_EVENT_KINDS,
@@ -10,13 +11,12 @@ import {
   isEventSymbolAlwaysShown,
 } from '../../narration/key-events/keyEvent';
 import { getKeyEvents } from '../../narration/key-events/keyEventList';
-import type { MessageHistogram } from './messageHistogram';
-import { getHistogramBinLevel, HISTOGRAM_BINS_PER_TILE } from './messageHistogram';
+import { countSentUntil } from '../../narration/key-events/notableEvents';
+import { formatMessageLabel } from '../../narration/formatMessageName';
+import { countMessagesByBin, getHistogramBinLevel } from './messageHistogram';
 import { estimateTextWidth } from '../fontMetrics';
-import type { TimelineMessageIndex } from './messageIndex';
-import type { TimelineMessageClassifier } from './messageClassifier';
-import { buildTimelineMessageLine } from './messageLine';
-import type { NodeStatusHistory } from './nodeStatusHistory';
+import { buildTimelineMessageLines } from './messageLine';
+import { NodeStatusHistory } from './nodeStatusHistory';
 import type {
   NodeTrafficHistogram,
   TimelineKeyEventMark,
@@ -24,24 +24,18 @@ import type {
   TimelineEventDotKind,
   TimelineScene,
   TimelineViewOptions,
-  TimelineMessageLine,
   TimelinePlotArea,
   NodeStatusSpanMark,
 } from './types';
 import { placeTimelineMessageLabels } from './messageLabels';
 import { placeTimelineNodeNames, placeTimelineTermLabels } from './laneLabels';
-import { getCutLinksChanges } from '../messages/messageProgress';
+import { getSentMessageAppearance } from '../messages/messageAppearance';
 
 /**
  * If more messages than this are visible, the timeline shows histograms instead of one line per
  * message.
  */
 export const MAX_TIMELINE_MESSAGE_LINES = 4000;
-/**
- * If the visible time range has more messages than this, the timeline switches to histograms
- * without visiting them.
- */
-const MAX_MESSAGES_TO_VISIT = 40_000;
 const MAX_EVENT_DOTS = 6000;
 const MIN_SPAN_PX = 3;
 const MIN_MARKER_GAP_PX = 10;
@@ -56,15 +50,6 @@ const RIGHT_PX = 12;
 const TOP_PX = 26;
 const BOTTOM_PX = 24;
 const TICK_SPACING_PX = 96;
-
-/** The run and its indexes, from which the timeline is built. */
-export interface TimelineSources {
-  readonly run: RunView;
-  readonly index: TimelineMessageIndex;
-  readonly kinds: TimelineMessageClassifier;
-  readonly spans: NodeStatusHistory;
-  readonly bins: MessageHistogram;
-}
 
 function computeTimelinePlotArea(
   { width, height, window }: TimelineViewOptions,
@@ -85,66 +70,50 @@ export function timelineLaneToY({ top, rowPx }: TimelinePlotArea, lane: number):
   return top + (lane + 0.5) * rowPx;
 }
 
-export function buildTimelineScene(
-  sources: TimelineSources,
-  view: TimelineViewOptions,
-): TimelineScene {
-  const { run, kinds } = sources;
+export function buildTimelineScene(run: RunView, view: TimelineViewOptions): TimelineScene {
   const { ids } = run.world;
+  const history = new NodeStatusHistory(run);
   const plot = computeTimelinePlotArea(view, ids.length);
-  const shown = getVisibleMessages(sources, plot);
+  const shown = getVisibleMessages(run, plot);
   const isDense = shown === null;
-  const lines = isDense ? [] : buildLines(sources, plot, shown);
-  const spans = buildStatusSpans(sources, plot);
-  const dots = isDense ? [] : buildEventDots(sources, plot);
-  const { words: messageLabels, room } = placeTimelineMessageLabels(lines, plot, (sent) =>
-    kinds.label(sent),
+  const lines = isDense ? [] : buildTimelineMessageLines(run, plot, shown);
+  const spans = buildStatusSpans(run, history, plot);
+  const dots = isDense ? [] : buildEventDots(run, plot);
+  const { words: messageLabels, room } = placeTimelineMessageLabels(lines, plot, ({ sent, kind }) =>
+    formatMessageLabel(
+      kind.face.carries === undefined ? kind : getSentMessageAppearance(run, sent),
+    ),
   );
-  const words = [
-    ...messageLabels,
-    ...placeTimelineTermLabels(sources.spans, run, plot, view, room),
-  ];
-  const unknown: number[] = [];
-  for (const sent of shown ?? []) if (kinds.getKindId(sent) === 0) unknown.push(sent);
+  const words = [...messageLabels, ...placeTimelineTermLabels(history, run, plot, view, room)];
   const rows = ids.map((_, lane) => timelineLaneToY(plot, lane));
   return {
     plot,
     lines,
-    bands: isDense ? buildHistograms(sources, plot) : [],
+    bands: isDense ? buildHistograms(run, plot) : [],
     dots,
     spans,
-    marks: buildKeyEventMarks(sources, plot),
+    marks: buildKeyEventMarks(run, plot),
     words,
-    names: placeTimelineNodeNames(sources.spans, run, rows, plot, view),
+    names: placeTimelineNodeNames(history, run, rows, plot, view),
     ticks: buildAxisTicks(plot, view),
     playheadX: timeToTimelineX(plot, run.playhead.us),
-    unknown,
   };
 }
 
 /** Returns the messages to draw as lines, in send order, or null if there are too many. */
 function getVisibleMessages(
-  { index }: TimelineSources,
-  plot: TimelinePlotArea,
-): readonly number[] | null {
-  const { fromUs, spanUs } = plot.window;
-  const count = index.countSendsUntil(fromUs + spanUs) - index.countSendsUntil(fromUs - 1);
-  if (count > MAX_MESSAGES_TO_VISIT) return null;
-  const found: number[] = [];
-  index.forEachInFlight(fromUs, fromUs + spanUs, (sent) => {
-    if (found.length > MAX_TIMELINE_MESSAGE_LINES || index.from[sent] === index.to[sent]) return;
-    found.push(sent);
-  });
-  return found.length > MAX_TIMELINE_MESSAGE_LINES ? null : found;
-}
-
-function buildLines(
-  sources: TimelineSources,
-  plot: TimelinePlotArea,
-  shown: readonly number[],
-): readonly TimelineMessageLine[] {
-  const changes = getCutLinksChanges(sources.run, sources.run.frontier.event);
-  return shown.map((sent) => buildTimelineMessageLine(sources, plot, sent, changes));
+  run: RunView,
+  { window }: TimelinePlotArea,
+): readonly SentMessageRecord[] | null {
+  const found: SentMessageRecord[] = [];
+  const end = countSentUntil(run, window.fromUs + window.spanUs);
+  for (let sent = 0; sent < end; sent++) {
+    const message = run.trace.sent(sent);
+    const { from, to, endedBy, endedUs } = message;
+    if (from === to || (endedBy >= 0 && endedUs < window.fromUs)) continue;
+    if (found.push(message) > MAX_TIMELINE_MESSAGE_LINES) return null;
+  }
+  return found;
 }
 
 const DOT_KIND_BY_EVENT: { readonly [kind: string]: TimelineEventDotKind } = {
@@ -156,26 +125,24 @@ const DOT_KIND_BY_EVENT: { readonly [kind: string]: TimelineEventDotKind } = {
   act: 'asked',
 };
 
-function buildEventDots(
-  { run, index }: TimelineSources,
-  plot: TimelinePlotArea,
-): readonly TimelineEventDot[] {
+function buildEventDots(run: RunView, plot: TimelinePlotArea): readonly TimelineEventDot[] {
   const { trace } = run;
   const first = trace.countAt(plot.window.fromUs - 1);
-  const last = Math.min(index.events, trace.countAt(plot.window.fromUs + plot.window.spanUs));
+  const last = trace.countAt(plot.window.fromUs + plot.window.spanUs);
   if (last - first > MAX_EVENT_DOTS) return [];
   const dots: TimelineEventDot[] = [];
   for (let event = first; event < last; event++) {
     const kind = DOT_KIND_BY_EVENT[trace.kind(event)];
     if (kind === undefined) continue;
     const y = timelineLaneToY(plot, trace.actorOf(event));
-    dots.push({ event, x: timeToTimelineX(plot, trace.timeUs(event)), y, kind });
+    dots.push({ x: timeToTimelineX(plot, trace.timeUs(event)), y, kind });
   }
   return dots;
 }
 
 function buildStatusSpans(
-  { run, spans }: TimelineSources,
+  run: RunView,
+  spans: NodeStatusHistory,
   plot: TimelinePlotArea,
 ): readonly NodeStatusSpanMark[] {
   const { fromUs, spanUs } = plot.window;
@@ -202,15 +169,12 @@ function buildStatusSpans(
  * Builds the key event markers. Faults, elections and violations always get one. Minor events are
  * skipped if they are too close to the previous marker.
  */
-function buildKeyEventMarks(
-  { run, index }: TimelineSources,
-  plot: TimelinePlotArea,
-): readonly TimelineKeyEventMark[] {
+function buildKeyEventMarks(run: RunView, plot: TimelinePlotArea): readonly TimelineKeyEventMark[] {
   const found: TimelineKeyEventMark[] = [];
   let lastX = -Infinity;
   let freeFrom = -Infinity;
   for (const keyEvent of getKeyEvents(run).all) {
-    const { us, event, until, kind, nodes } = keyEvent;
+    const { us, kind, nodes } = keyEvent;
     if (us < plot.window.fromUs || us > plot.window.fromUs + plot.window.spanUs) continue;
     const x = timeToTimelineX(plot, us);
     if (!isEventSymbolAlwaysShown(keyEvent) && x - lastX < MIN_MARKER_GAP_PX) continue;
@@ -218,47 +182,29 @@ function buildKeyEventMarks(
     const signX = freeFrom - x > MAX_MARKER_SHIFT_PX ? x : Math.max(x, freeFrom);
     freeFrom = signX + MARKER_WIDTH_PX;
     const ys = nodes
-      .map((id) => index.lane(id))
+      .map((id) => run.world.ids.indexOf(id))
       .filter((lane) => lane >= 0)
       .map((lane) => timelineLaneToY(plot, lane));
     const { symbol } = KEY_EVENT_KINDS[kind];
     const look = EVENT_SYMBOL_STYLES[symbol];
-    found.push({ event, until, x, signX, sign: symbol, look, ys });
+    found.push({ x, signX, sign: symbol, look, ys });
   }
   return found;
 }
 
-function buildHistograms(
-  { run, bins }: TimelineSources,
-  plot: TimelinePlotArea,
-): NodeTrafficHistogram[] {
-  const { fromUs, spanUs } = plot.window;
-  const lanes = run.world.ids.length;
-  const minBinPx = lanes > 15 ? 4 : 2;
-  const level = getHistogramBinLevel(spanUs, plot.right - plot.left, minBinPx);
-  const tiles = bins.getTiles(level, fromUs, fromUs + spanUs);
-  const [first] = tiles;
-  if (first === undefined) return [];
-  const counts = tiles.length * HISTOGRAM_BINS_PER_TILE;
-  let maxCount = 1;
-  for (const tile of tiles) for (const count of tile.counts) if (count > maxCount) maxCount = count;
-  const binPx =
-    timeToTimelineX(plot, first.fromUs + first.binUs) - timeToTimelineX(plot, first.fromUs);
-  return run.world.ids.map((_, lane) => {
-    const heights = new Float32Array(counts);
-    tiles.forEach((tile, at) => {
-      for (let bin = 0; bin < HISTOGRAM_BINS_PER_TILE; bin++) {
-        const count = tile.counts[lane * HISTOGRAM_BINS_PER_TILE + bin] as number;
-        heights[at * HISTOGRAM_BINS_PER_TILE + bin] = count === 0 ? 0 : Math.sqrt(count / maxCount);
-      }
-    });
-    return {
-      y: timelineLaneToY(plot, lane),
-      binPx,
-      x: timeToTimelineX(plot, first.fromUs),
-      heights,
-    };
-  });
+function buildHistograms(run: RunView, plot: TimelinePlotArea): NodeTrafficHistogram[] {
+  const { window, left, right } = plot;
+  const minBinPx = run.world.ids.length > 15 ? 4 : 2;
+  const binUs = 1 << getHistogramBinLevel(window.spanUs, right - left, minBinPx);
+  const { fromUs, counts } = countMessagesByBin(run, window, binUs);
+  const maxCount = Math.max(1, ...counts.map((ofLane) => Math.max(...ofLane)));
+  const x = timeToTimelineX(plot, fromUs);
+  return counts.map((ofLane, lane) => ({
+    y: timelineLaneToY(plot, lane),
+    binPx: timeToTimelineX(plot, fromUs + binUs) - x,
+    x,
+    heights: Float32Array.from(ofLane, (count) => Math.sqrt(count / maxCount)),
+  }));
 }
 
 /** Returns round tick times, spaced so that their labels never overlap. */

@@ -1,51 +1,29 @@
-/**
- * Tests that the histogram counts sent messages correctly at every bin width, and as
- * the run grows.
- */
+/** Tests that the histogram counts sent messages correctly at every bin width. */
 import { describe, expect, it } from 'vitest';
-import {
-  MessageHistogram,
-  getHistogramBinLevel,
-  HISTOGRAM_BINS_PER_TILE,
-} from './messageHistogram';
-import { TimelineMessageIndex } from './messageIndex';
+import { countMessagesByBin, getHistogramBinLevel } from './messageHistogram';
 import { CRASH_AND_PARTITION_SCENARIO, createTestSession } from '../testing/fixtures';
 
-describe('MessageHistogram', () => {
-  it('matches a naive count, including after the run grows', async () => {
+describe('countMessagesByBin', () => {
+  it('matches a naive count', async () => {
     const session = await createTestSession(CRASH_AND_PARTITION_SCENARIO);
-    session.seekUs(700_000);
-    const index = new TimelineMessageIndex(session);
-    index.extend();
-    const histogram = new MessageHistogram(index);
+    session.seekUs(4_000_000);
+    const { trace, world } = session;
+    const messages = Array.from({ length: trace.sends }, (_, sent) => trace.sent(sent));
     let counted = 0;
-    for (const untilUs of [700_000, 1_900_000, 4_000_000]) {
-      session.seekUs(untilUs);
-      index.extend();
-      for (const level of [8, 11, 14]) {
-        const tiles = histogram.getTiles(level, 300_000, untilUs);
-        const first = tiles[0]?.fromUs ?? 0;
-        const binUs = 1 << level;
-        const expected = new Map<string, number>();
-        for (let sent = 0; sent < session.trace.sends; sent++) {
-          const { sentUs } = session.trace.sent(sent);
-          if (sentUs < first) continue;
-          const bin = Math.floor((sentUs - first) / binUs);
-          if (bin >= tiles.length * HISTOGRAM_BINS_PER_TILE) continue;
-          const place = `${index.from[sent]} ${bin}`;
-          expected.set(place, (expected.get(place) ?? 0) + 1);
+    for (const spanUs of [400_000, 1_600_000, 3_700_000]) {
+      for (const binUs of [1 << 8, 1 << 11, 1 << 14]) {
+        const { fromUs, counts } = countMessagesByBin(session, { fromUs: 300_000, spanUs }, binUs);
+        const bins = counts[0]!.length;
+        expect(fromUs).toBeLessThanOrEqual(300_000);
+        expect(fromUs + bins * binUs).toBeGreaterThan(300_000 + spanUs);
+        const expected = world.ids.map(() => new Uint32Array(bins));
+        for (const { from, sentUs } of messages) {
+          const bin = Math.floor((sentUs - fromUs) / binUs);
+          if (bin < 0 || bin >= bins) continue;
+          expected[world.ids.indexOf(from)]![bin]!++;
+          counted++;
         }
-        tiles.forEach((tile, at) => {
-          expect(tile.binUs).toBe(binUs);
-          tile.counts.forEach((count, place) => {
-            const lane = Math.floor(place / HISTOGRAM_BINS_PER_TILE);
-            const bin = at * HISTOGRAM_BINS_PER_TILE + (place % HISTOGRAM_BINS_PER_TILE);
-            if (count !== (expected.get(`${lane} ${bin}`) ?? 0)) {
-              expect([lane, bin, count]).toEqual([lane, bin, expected.get(`${lane} ${bin}`) ?? 0]);
-            }
-            counted += count;
-          });
-        });
+        expect(counts).toEqual(expected);
       }
     }
     expect(counted).toBeGreaterThan(1000);

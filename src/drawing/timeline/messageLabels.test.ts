@@ -4,10 +4,14 @@
  */
 import { describe, expect, it } from 'vitest';
 import { estimateTextWidth } from '../fontMetrics';
-import type { TimelineMessageKind } from './messageClassifier';
 import { TIMELINE_LABEL_LINE_HEIGHT_PX, placeTimelineMessageLabels } from './messageLabels';
 import { createCenteredBox, LabelObstacleMap } from './labelObstacleMap';
-import type { TimelineMessageLine, TimelinePlotArea, TimelineLabel } from './types';
+import type {
+  TimelineMessageKind,
+  TimelineMessageLine,
+  TimelinePlotArea,
+  TimelineLabel,
+} from './types';
 
 const ROW = 40;
 const PLOT: TimelinePlotArea = {
@@ -22,11 +26,7 @@ const PLOT: TimelinePlotArea = {
 };
 
 const place = (lines: readonly TimelineMessageLine[]) =>
-  placeTimelineMessageLabels(
-    lines,
-    PLOT,
-    (sent) => lines.find((line) => line.sent === sent)?.kind?.type ?? '',
-  );
+  placeTimelineMessageLabels(lines, PLOT, ({ kind }) => kind.type);
 
 function createKind(word: string, routine = false): TimelineMessageKind {
   const face = { word, initial: word[0] ?? '', shape: 'request', color: 'ask' } as const;

@@ -3,6 +3,7 @@
  * line, or beside the line with a callout. Crowded messages of one kind share a label such as "3 ×
  * OK". A label that fits nowhere is omitted.
  */
+import { groupBy } from '../../lib/collections/groupBy';
 import { estimateTextWidth } from '../fontMetrics';
 import type { BoxEdges } from './labelObstacleMap';
 import { createCenteredBox, LabelObstacleMap } from './labelObstacleMap';
@@ -56,15 +57,15 @@ interface LabelCandidate {
 }
 
 /**
- * Places the labels for message lines. Also returns the occupied areas, so that later labels can
- * avoid them.
+ * Places the labels for message lines, which are in send order. Also returns the occupied areas,
+ * so that later labels can avoid them.
  */
 export function placeTimelineMessageLabels(
   lines: readonly TimelineMessageLine[],
   plot: TimelinePlotArea,
-  labelOf: (sent: number) => string,
+  labelOf: (line: TimelineMessageLine) => string,
 ): { readonly words: readonly TimelineLabel[]; readonly room: LabelObstacleMap } {
-  const significant = lines.filter(({ kind }) => kind !== null && !kind.routine);
+  const significant = lines.filter(({ kind }) => !kind.routine);
   const createObstacles = (): LabelObstacleMap =>
     buildObstacleMap(lines.length > MAX_OBSTACLE_LINES ? significant : lines, plot);
   if (significant.length > MAX_LABELED_LINES) return { words: [], room: createObstacles() };
@@ -78,19 +79,17 @@ export function placeTimelineMessageLabels(
 }
 
 function carriesValue({ kind }: TimelineMessageLine): boolean {
-  return kind?.face.carries !== undefined;
+  return kind.face.carries !== undefined;
 }
 
 function placeSingleAndGroupLabels(
   labeled: readonly TimelineMessageLine[],
   plot: TimelinePlotArea,
   usesInitials: boolean,
-  labelOf: (sent: number) => string,
+  labelOf: (line: TimelineMessageLine) => string,
   createObstacles: () => LabelObstacleMap,
 ): ReturnType<typeof placeLabels> {
-  const singles = labeled
-    .toSorted((a, b) => a.sent - b.sent)
-    .map((line) => createLabelRequest([line], usesInitials, labelOf));
+  const singles = labeled.map((line) => createLabelRequest([line], usesInitials, labelOf));
   const first = placeLabels(singles, plot, createObstacles(), false);
   if (first.failed.length === 0) return first;
   const groups = groupSimultaneousLines(
@@ -108,17 +107,17 @@ function placeSingleAndGroupLabels(
 function createLabelRequest(
   lines: readonly TimelineMessageLine[],
   usesInitials: boolean,
-  labelOf: (sent: number) => string,
+  labelOf: (line: TimelineMessageLine) => string,
 ): LabelRequest {
-  const { kind, sent } = lines[0] as TimelineMessageLine;
+  const first = lines[0] as TimelineMessageLine;
   // Messages that share a label may carry different values. Their full label is used only if it is
   // the same for all of them.
-  const name = lines.every((line) => labelOf(line.sent) === labelOf(sent))
-    ? labelOf(sent)
-    : (kind?.type ?? '');
+  const name = lines.every((line) => labelOf(line) === labelOf(first))
+    ? labelOf(first)
+    : first.kind.type;
   // Abbreviating the type keeps the value that the message carries: `E(24)`.
   const value = /^\S+?(\(.*?\))/.exec(name)?.[1] ?? '';
-  const word = usesInitials ? `${kind?.face.initial ?? ''}${value}` : name;
+  const word = usesInitials ? `${first.kind.face.initial}${value}` : name;
   const text = lines.length === 1 ? word : `${lines.length} × ${word}`;
   return { text, lines };
 }
@@ -130,7 +129,7 @@ function buildObstacleMap(
 ): LabelObstacleMap {
   const room = new LabelObstacleMap();
   for (const { sent, kind, x1, y1, kneeX, x2, y2 } of lines) {
-    const isSignificant = kind !== null && !kind.routine;
+    const isSignificant = !kind.routine;
     const weight = isSignificant ? 1 : ROUTINE_LINE_WEIGHT;
     room.addLine({ owner: sent, x1, y1, x2: kneeX, y2, weight });
     room.addBox(createCenteredBox(x2, y2, END_ICON_PX, END_ICON_PX));
@@ -324,11 +323,11 @@ function groupSimultaneousLines(
     groups.push(group);
     for (const line of group) taken.add(line);
   };
-  for (const group of by(lines, ({ kind, x1, y1 }) => `${kind?.key} ${x1} ${y1}`)) {
+  for (const group of groupBy(lines, ({ kind, x1, y1 }) => `${kind.key} ${x1} ${y1}`).values()) {
     settle(group);
   }
   const rest = lines.filter((line) => !taken.has(line) && line.end === 'delivered');
-  for (const row of by(rest, ({ kind, y2 }) => `${kind?.key} ${y2}`)) {
+  for (const row of groupBy(rest, ({ kind, y2 }) => `${kind.key} ${y2}`).values()) {
     let group: TimelineMessageLine[] = [];
     for (const line of row.sort((a, b) => a.x2 - b.x2 || a.sent - b.sent)) {
       const last = group.at(-1);
@@ -341,18 +340,4 @@ function groupSimultaneousLines(
     settle(group);
   }
   return groups;
-}
-
-function by(
-  lines: readonly TimelineMessageLine[],
-  keyOf: (line: TimelineMessageLine) => string,
-): readonly TimelineMessageLine[][] {
-  const groups = new Map<string, TimelineMessageLine[]>();
-  for (const line of lines) {
-    const key = keyOf(line);
-    const group = groups.get(key);
-    if (group === undefined) groups.set(key, [line]);
-    else group.push(line);
-  }
-  return [...groups.values()];
 }

@@ -3,19 +3,18 @@
  * is lost, and at the partition if it is blocked. The line of an in-flight message ends at the
  * latest simulated time.
  */
-import type { TimelineMessageIndex } from './messageIndex';
-import type { TimelineMessageClassifier } from './messageClassifier';
-import type { TimelineMessageLine, MessageLineEnd, TimelinePlotArea } from './types';
+import type { SentMessageRecord } from '../../engine/protocol';
+import type {
+  TimelineMessageKind,
+  TimelineMessageLine,
+  MessageLineEnd,
+  TimelinePlotArea,
+} from './types';
 import type { RunView } from '../../session/types';
 import { DEFAULT_LINK_CUT_FRACTION } from '../network/partitionGapGeometry';
 import type { CutLinksChange } from '../messages/messageProgress';
-import { computeMessageProgress } from '../messages/messageProgress';
-
-interface Sources {
-  readonly run: RunView;
-  readonly index: TimelineMessageIndex;
-  readonly kinds: TimelineMessageClassifier;
-}
+import { computeMessageProgress, getCutLinksChanges } from '../messages/messageProgress';
+import { getSentMessageAppearance } from '../messages/messageAppearance';
 
 /**
  * The end of a message line: the fraction of the distance covered, when the message got there, and
@@ -35,39 +34,58 @@ interface LineEnding {
  */
 const UNDELIVERED_FRACTION = 0.9;
 
-export function buildTimelineMessageLine(
-  from: Sources,
-  plot: TimelinePlotArea,
-  sent: number,
-  changes: readonly CutLinksChange[],
-): TimelineMessageLine {
-  const { index, kinds } = from;
-  const { left, right, top, rowPx, window } = plot;
+/** Returns the event in which each message entered a busy node's inbox. */
+function findArrivals({ trace }: RunView): ReadonlyMap<number, number> {
+  const arrivals = new Map<number, number>();
+  for (let event = 0; event < trace.length; event++)
+    if (trace.kind(event) === 'arrive') arrivals.set(trace.messageOf(event), event);
+  return arrivals;
+}
+
+export function buildTimelineMessageLines(
+  run: RunView,
+  { left, right, top, rowPx, window }: TimelinePlotArea,
+  messages: readonly SentMessageRecord[],
+): readonly TimelineMessageLine[] {
   const x = (us: number): number => left + ((us - window.fromUs) / window.spanUs) * (right - left);
-  const y1 = top + ((index.from[sent] as number) + 0.5) * rowPx;
-  const y = top + ((index.to[sent] as number) + 0.5) * rowPx;
-  const { end, share, kneeUs, endUs, waitsUs } = getLineEnding(from, sent, changes);
-  return {
-    sent,
-    x1: x(index.sentUs[sent] as number),
-    y1,
-    kneeX: x(kneeUs),
-    x2: x(endUs),
-    y2: y1 + (y - y1) * share,
-    waitsX: x(waitsUs),
-    kind: kinds.kind(sent),
-    end,
-  };
+  const y = (node: string): number => top + (run.world.ids.indexOf(node) + 0.5) * rowPx;
+  const changes = getCutLinksChanges(run, run.frontier.event);
+  const arrivals = findArrivals(run);
+  // The first message of a kind decides how all of them are drawn.
+  const kinds = new Map<string, TimelineMessageKind>();
+  return messages.map((message) => {
+    const { index: sent, from, to, sentUs } = message;
+    const appearance = getSentMessageAppearance(run, sent);
+    const key = `${appearance.type} ${appearance.face.word}`;
+    const kind = kinds.get(key) ?? { ...appearance, key };
+    kinds.set(key, kind);
+    const { end, share, kneeUs, endUs, waitsUs } = getLineEnding(
+      run,
+      message,
+      arrivals.get(sent),
+      changes,
+    );
+    return {
+      sent,
+      x1: x(sentUs),
+      y1: y(from),
+      kneeX: x(kneeUs),
+      x2: x(endUs),
+      y2: y(from) + (y(to) - y(from)) * share,
+      waitsX: x(waitsUs),
+      kind,
+      end,
+    };
+  });
 }
 
 function getLineEnding(
-  from: Sources,
-  sent: number,
+  run: RunView,
+  message: SentMessageRecord,
+  arrivalEvent: number | undefined,
   changes: readonly CutLinksChange[],
 ): LineEnding {
-  const { run, index } = from;
-  const at = index.end[sent] as number;
-  const arrivalEvent = index.arrived[sent] as number;
+  const { sentUs, dueUs, endedBy, endedUs: us, fate } = message;
   const createEnding = (end: MessageLineEnd, share: number, us: number): LineEnding => ({
     end,
     share,
@@ -75,16 +93,14 @@ function getLineEnding(
     endUs: us,
     waitsUs: us,
   });
-  if (at < 0 && arrivalEvent < 0) return getInFlightEnding(from, sent);
-  if (arrivalEvent >= 0) {
+  if (arrivalEvent !== undefined) {
     const arrivalUs = run.trace.timeUs(arrivalEvent);
-    const waitsUs = at < 0 ? run.frontier.us : run.trace.timeUs(at);
-    const fate = index.fate(sent);
+    const waitsUs = endedBy < 0 ? run.frontier.us : us;
     const end = fate === 'waiting' || fate === 'delivered' ? fate : 'down';
     return { ...createEnding(end, 1, arrivalUs), waitsUs };
   }
-  const us = run.trace.timeUs(at);
-  switch (index.fate(sent)) {
+  if (endedBy < 0) return getInFlightEnding(run, message);
+  switch (fate) {
     case 'delivered':
       return createEnding('delivered', 1, us);
     case 'lost':
@@ -94,10 +110,9 @@ function getLineEnding(
     case 'blocked':
       return createEnding('blocked', UNDELIVERED_FRACTION, us);
     case 'cut':
-      return getCutEnding(from, sent, us, changes);
+      return getCutEnding(message, changes);
     default: {
-      const sentUs = index.sentUs[sent] as number;
-      const durationUs = Math.max(1, run.trace.sent(sent).dueUs - sentUs);
+      const durationUs = Math.max(1, dueUs - sentUs);
       return createEnding(
         'byHand',
         Math.min(UNDELIVERED_FRACTION, Math.max(0.1, (us - sentUs) / durationUs)),
@@ -112,12 +127,9 @@ function getLineEnding(
  * near the receiver if the message had already crossed.
  */
 function getCutEnding(
-  { index, run }: Sources,
-  sent: number,
-  endUs: number,
+  { from, to, sentUs, dueUs, endedUs: endUs }: SentMessageRecord,
   changes: readonly CutLinksChange[],
 ): LineEnding {
-  const { from, to, sentUs, dueUs } = run.trace.sent(sent);
   const transit = {
     from,
     to,
@@ -127,8 +139,7 @@ function getCutEnding(
   };
   const { share } = computeMessageProgress(transit, endUs, changes);
   const isPast = share > DEFAULT_LINK_CUT_FRACTION;
-  const started = index.sentUs[sent] as number;
-  const kneeUs = isPast ? endUs : started + (endUs - started) * DEFAULT_LINK_CUT_FRACTION;
+  const kneeUs = isPast ? endUs : sentUs + (endUs - sentUs) * DEFAULT_LINK_CUT_FRACTION;
   return {
     end: isPast ? 'down' : 'partition',
     share: isPast ? UNDELIVERED_FRACTION : DEFAULT_LINK_CUT_FRACTION,
@@ -142,11 +153,12 @@ function getCutEnding(
  * Returns where the line of an in-flight message ends, which is its position at the latest
  * simulated time. A cut link stops the line midway.
  */
-function getInFlightEnding({ run, index }: Sources, sent: number): LineEnding {
-  const sentUs = index.sentUs[sent] as number;
+function getInFlightEnding(
+  run: RunView,
+  { from, to, sentUs, dueUs }: SentMessageRecord,
+): LineEnding {
   const nowUs = run.frontier.us;
-  const durationUs = Math.max(1, run.trace.sent(sent).dueUs - sentUs);
-  const { from, to } = run.trace.sent(sent);
+  const durationUs = Math.max(1, dueUs - sentUs);
   const isCut = !run.world.linked(from, to);
   const share = Math.min(
     isCut ? DEFAULT_LINK_CUT_FRACTION : UNDELIVERED_FRACTION + 0.08,

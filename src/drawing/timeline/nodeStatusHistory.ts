@@ -1,6 +1,6 @@
 /**
  * Records each node's status (leader, candidate, down or paused) and its term or ballot over time,
- * for the timeline. The history grows with the run, and must be rebuilt when the run is forked.
+ * for the timeline.
  */
 import type { Attempt, Fact, NodeId, Micros } from '../../engine/protocol';
 import { hasPrimary } from '../../measure/clusterStatus';
@@ -62,7 +62,6 @@ function countUntil<T>(list: readonly T[], us: Micros, getTime: (one: T) => Micr
 
 export class NodeStatusHistory {
   private readonly records = new Map<NodeId, NodeRecord>();
-  private facts = 0;
 
   constructor(private readonly run: RunView) {
     for (const id of run.world.ids) {
@@ -78,12 +77,7 @@ export class NodeStatusHistory {
       };
       this.records.set(id, record);
     }
-  }
-
-  /** Updates the history with the records that the run has emitted since the last call. */
-  extend(): void {
-    const { facts } = this.run;
-    for (; this.facts < facts.length; this.facts++) this.applyFact(facts[this.facts] as Fact);
+    for (const fact of run.facts) this.applyFact(fact);
   }
 
   /**

@@ -1,8 +1,7 @@
 /** Types for the timeline's display settings and for the shapes that it draws. */
 import type { EventSymbol, EventSymbolStyle } from '../../narration/key-events/keyEvent';
-import type { TimelineMessageKind } from './messageClassifier';
 import type { TimelineNodeStatus } from './nodeStatusHistory';
-import type { Micros } from '../../engine/protocol';
+import type { MessageStyle, Micros } from '../../engine/protocol';
 import type { TimeWindow } from './timeWindow';
 
 /** The timeline's size and the bounds of its plot area, in px. */
@@ -30,6 +29,15 @@ export const MESSAGE_LINE_ENDS = [
 ] as const;
 export type MessageLineEnd = (typeof MESSAGE_LINE_ENDS)[number];
 
+/** A kind of message as the user sees it, such as a granted or a rejected vote. */
+export interface TimelineMessageKind {
+  /** A unique key for this kind of message. */
+  readonly key: string;
+  readonly type: string;
+  readonly face: MessageStyle;
+  readonly routine: boolean;
+}
+
 export interface TimelineMessageLine {
   readonly sent: number;
   readonly x1: number;
@@ -43,14 +51,13 @@ export interface TimelineMessageLine {
   readonly y2: number;
   /** X coordinate where the message's wait in the inbox ends. Equal to `x2` if it did not wait. */
   readonly waitsX: number;
-  readonly kind: TimelineMessageKind | null;
+  readonly kind: TimelineMessageKind;
   readonly end: MessageLineEnd;
 }
 
 export type TimelineEventDotKind = 'timer' | 'written' | 'start' | 'asked';
 
 export interface TimelineEventDot {
-  readonly event: number;
   readonly x: number;
   readonly y: number;
   readonly kind: TimelineEventDotKind;
@@ -65,8 +72,6 @@ export interface NodeStatusSpanMark {
 }
 
 export interface TimelineKeyEventMark {
-  readonly event: number;
-  readonly until: number;
   /**
    * X coordinate of the event's time. The icon is drawn at `signX`, which may be shifted to avoid
    * the previous icon.
@@ -112,13 +117,11 @@ export interface TimelineScene {
   readonly dots: readonly TimelineEventDot[];
   readonly spans: readonly NodeStatusSpanMark[];
   readonly marks: readonly TimelineKeyEventMark[];
-  /** The labels that scroll with time, unlike the fixed node names. */
+  /** The labels inside the plot area. The nodes' names are to its left. */
   readonly words: readonly TimelineLabel[];
   readonly names: readonly TimelineLabel[];
   readonly ticks: readonly { readonly x: number; readonly text: string }[];
   readonly playheadX: number;
-  /** The visible messages whose kind is not yet known, as indexes in send order. */
-  readonly unknown: readonly number[];
 }
 
 /** The timeline's view settings: visible window, size and formatters. */

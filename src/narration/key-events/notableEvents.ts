@@ -117,7 +117,7 @@ function isInformative(
 }
 
 /** Counts the messages sent at or before `us`. Their send indexes are [0, count). */
-function countSentUntil(run: RunView, us: Micros): number {
+export function countSentUntil(run: RunView, us: Micros): number {
   const { trace } = run;
   const count = trace.countAt(us);
   return count < trace.length ? trace.event(count).sends[0] : trace.sends;

@@ -2,6 +2,7 @@
  * Paints the timeline on a canvas from a precomputed layout. Lines of one style are stroked
  * together, so thousands of lines cost only a few calls.
  */
+import { groupBy } from '../../lib/collections/groupBy';
 import { TIMELINE_FONT_PX } from '../../drawing/timeline/messageLabels';
 import type {
   TimelineEventDot,
@@ -36,27 +37,23 @@ const DENSE_ROUTINE_ALPHA = 0.38;
 const DENSE_LINE_COUNT = 300;
 
 export class TimelinePainter {
-  private readonly paths = new Map<string, Path2D>();
   private hatch: CanvasPattern | null = null;
-  private hatchColor = '';
 
-  /** `makeTile` creates a small canvas for hatching. `makePath` creates a reusable `Path2D`. */
+  /** `makeTile` creates a small canvas for hatching. `makePath` creates a `Path2D`. */
   constructor(
     private readonly context: CanvasRenderingContext2D,
     private readonly makeTile: (px: number) => HTMLCanvasElement,
-    private readonly makePath: (d: string) => Path2D = (d) => new Path2D(d),
+    private readonly makePath: (d: string) => Path2D,
   ) {}
 
-  paint(scene: TimelineScene, colors: TimelineColors, scale: number): void {
+  paint(scene: TimelineScene, colors: TimelineColors): void {
     const { context } = this;
-    const { width, height, left, right, top, bottom } = scene.plot;
-    context.setTransform(scale, 0, 0, scale, 0, 0);
+    const { width, height, left, right, bottom } = scene.plot;
     context.fillStyle = colors.ground;
     context.fillRect(0, 0, width, height);
     context.lineCap = 'round';
     context.lineJoin = 'round';
-    context.font = `${TIMELINE_FONT_PX}px ${colors.font}`;
-    context.textBaseline = 'middle';
+    context.font = `${TIMELINE_FONT_PX}px`;
     this.axis(scene, colors);
     context.save();
     context.beginPath();
@@ -73,24 +70,14 @@ export class TimelinePainter {
     if (scene.bands.length > 0) paintTimelineLabelBackgrounds(context, scene.words, colors);
     for (const label of scene.words)
       if (!isKnown(label)) paintTimelineLabel(context, label, colors);
-    this.fadeFuture(scene, colors, top);
+    this.fadeFuture(scene, colors);
     for (const label of scene.words) if (isKnown(label)) paintTimelineLabel(context, label, colors);
     this.paintPlayhead(scene, colors);
     context.restore();
-    let fontPx = 0;
     for (const name of scene.names) {
-      const px = name.small === true ? TIMELINE_FONT_PX : 15;
-      // Setting the font is slow, even to the same value.
-      if (px !== fontPx) context.font = `${px}px ${colors.font}`;
-      fontPx = px;
+      context.font = `${name.small === true ? TIMELINE_FONT_PX : 15}px`;
       paintTimelineLabel(context, name, colors);
     }
-  }
-
-  private path(d: string): Path2D {
-    let path = this.paths.get(d);
-    if (path === undefined) this.paths.set(d, (path = this.makePath(d)));
-    return path;
   }
 
   /** Draws an icon path at a position, rotated by `angle`. */
@@ -102,7 +89,7 @@ export class TimelinePainter {
     paint: { stroke?: string; fill?: string; width?: number },
   ): void {
     const { context } = this;
-    const path = this.path(d);
+    const path = this.makePath(d);
     context.save();
     context.translate(x, y);
     context.rotate(angle);
@@ -194,8 +181,7 @@ export class TimelinePainter {
   }
 
   private hatching(color: string): CanvasPattern | string {
-    if (this.hatchColor !== color) {
-      this.hatchColor = color;
+    if (this.hatch === null) {
       const tile = this.makeTile(6);
       const tileContext = tile.getContext('2d');
       if (tileContext !== null) {
@@ -215,25 +201,18 @@ export class TimelinePainter {
 
   private lines({ lines }: TimelineScene, colors: TimelineColors): void {
     const { context } = this;
-    const linesByStyle = new Map<string, TimelineMessageLine[]>();
-    for (const line of lines) {
-      const look = line.kind?.key ?? '';
-      const list = linesByStyle.get(look);
-      if (list === undefined) linesByStyle.set(look, [line]);
-      else list.push(line);
-    }
+    const linesByStyle = groupBy(lines, ({ kind }) => kind.key);
     const routineAlpha = lines.length > DENSE_LINE_COUNT ? DENSE_ROUTINE_ALPHA : ROUTINE_ALPHA;
     const inOrder = [...linesByStyle.values()].sort(
       (a, b) => getPaintOrder(a[0]) - getPaintOrder(b[0]),
     );
     for (const list of inOrder) {
       const { kind } = list[0] as TimelineMessageLine;
-      const isRoutine = kind === null || kind.routine;
-      context.globalAlpha = isRoutine ? routineAlpha : 1;
-      context.strokeStyle = getTimelineMessageColor(kind?.face.color ?? 'quiet', colors);
-      context.lineWidth = isRoutine ? 1 : 1.6;
-      if (kind?.face.shape === 'announce') context.lineWidth += 0.8;
-      context.setLineDash(isRoutine ? [] : [...MESSAGE_DASH_PATTERNS[kind.face.shape]]);
+      context.globalAlpha = kind.routine ? routineAlpha : 1;
+      context.strokeStyle = getTimelineMessageColor(kind.face.color, colors);
+      context.lineWidth = kind.routine ? 1 : 1.6;
+      if (kind.face.shape === 'announce') context.lineWidth += 0.8;
+      context.setLineDash(kind.routine ? [] : [...MESSAGE_DASH_PATTERNS[kind.face.shape]]);
       context.beginPath();
       for (const { x1, y1, kneeX, x2, y2 } of list) {
         context.moveTo(x1, y1);
@@ -254,10 +233,9 @@ export class TimelinePainter {
    * cluster view.
    */
   private shapes(lines: readonly TimelineMessageLine[], colors: TimelineColors): void {
-    const significant = lines.filter(({ kind }) => kind !== null && !kind.routine);
+    const significant = lines.filter(({ kind }) => !kind.routine);
     if (significant.length > MAX_LINES_WITH_SHAPES) return;
     for (const { kind, x1, y1, kneeX, y2 } of significant) {
-      if (kind === null) continue;
       const [dx, dy] = [kneeX - x1, y2 - y1];
       const length = Math.hypot(dx, dy);
       if (length < 40) continue;
@@ -296,7 +274,7 @@ export class TimelinePainter {
     const isPlain = end === 'delivered' || end === 'flying';
     if (isPlain && count > MAX_LINES_WITH_ARROWHEADS) return;
     const angle = kneeX === x2 ? Math.atan2(y2 - y1, x2 - x1) : 0;
-    const color = getTimelineMessageColor(kind?.face.color ?? 'quiet', colors);
+    const color = getTimelineMessageColor(kind.face.color, colors);
     if (end === 'delivered') {
       this.drawIcon(MESSAGE_END_ICON_PATHS.delivered, x2, y2, angle, { fill: color });
       if (waitsX !== x2) this.drawIcon(MESSAGE_END_ICON_PATHS.waiting, x2, y2 - 7, 0, box(colors));
@@ -307,8 +285,7 @@ export class TimelinePainter {
     else {
       this.drawIcon(MESSAGE_END_ICON_PATHS[end], x2, y2, 0, { stroke: colors.ground, width: 4.5 });
       // A lost routine message is drawn muted instead of in the alarm color.
-      const isRoutine = kind === null || kind.routine;
-      const paint = isRoutine
+      const paint = kind.routine
         ? { stroke: colors.muted, width: 1.6 }
         : { stroke: colors.alarm, width: 2.2 };
       this.drawIcon(MESSAGE_END_ICON_PATHS[end], x2, y2, 0, paint);
@@ -351,16 +328,12 @@ export class TimelinePainter {
   }
 
   /** Fades the part of the timeline that lies after the playhead. */
-  private fadeFuture(
-    { playheadX, plot }: TimelineScene,
-    colors: TimelineColors,
-    top: number,
-  ): void {
+  private fadeFuture({ playheadX, plot }: TimelineScene, colors: TimelineColors): void {
     const from = Math.max(plot.left - 8, playheadX);
     if (from > plot.right + 12) return;
     this.context.globalAlpha = 0.55;
     this.context.fillStyle = colors.ground;
-    this.context.fillRect(from, 0, plot.right + 12 - from, plot.bottom + (top > 0 ? 2 : 0));
+    this.context.fillRect(from, 0, plot.right + 12 - from, plot.bottom + 2);
     this.context.globalAlpha = 1;
   }
 
@@ -381,7 +354,7 @@ export class TimelinePainter {
 
 /** Returns a message line's z-order: routine messages lie below the others. */
 function getPaintOrder(line: TimelineMessageLine | undefined): number {
-  return line?.kind?.routine === false ? 1 : 0;
+  return line?.kind.routine === false ? 1 : 0;
 }
 
 function box(colors: TimelineColors): { stroke: string; fill: string } {

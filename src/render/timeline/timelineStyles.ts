@@ -14,10 +14,9 @@ export interface TimelineColors {
   readonly blue: string;
   readonly green: string;
   readonly alarm: string;
-  readonly font: string;
 }
 
-export function readTimelineColors(token: (name: string) => string, font: string): TimelineColors {
+export function readTimelineColors(token: (name: string) => string): TimelineColors {
   return {
     ground: token('ground'),
     ink: token('ink'),
@@ -28,7 +27,6 @@ export function readTimelineColors(token: (name: string) => string, font: string
     blue: token('blue'),
     green: token('green'),
     alarm: token('alarm'),
-    font,
   };
 }
 
