@@ -40,8 +40,7 @@ export function ScenarioTitle(): ReactNode {
   // A newcomer has nothing to save yet, and enough controls to take in.
   const isFirstScreen = useIsFirstScreen();
   const isUntouched = useStore(stores.player, () => isFirstScreen && !session.canUndo);
-  // The lesson editor has a title field of its own.
-  const isInLesson = useGuide(({ collectsScenes }) => collectsScenes) && !isOwnWork;
+  const hasNameField = useGuide(() => canNameRun(app));
   const isNaming = useStore(pageStore, (page) => page.isNaming);
   const typed = useRef('');
   const nameButton = useRef<HTMLButtonElement>(null);
@@ -65,7 +64,7 @@ export function ScenarioTitle(): ReactNode {
     );
   const { about, notes, watch } = session.scenario;
   const hasDescription = lesson === null && Boolean(about || notes || watch?.length);
-  const canName = canNameRun(app) && (isNaming || !isUntouched) && !isInLesson;
+  const canName = hasNameField && (isNaming || !isUntouched);
   const isRenamedByTitle = canName && name !== undefined && !hasDescription;
   const startNaming = (): void => setNaming(true);
   const stopNaming = (byKey: boolean): void => {

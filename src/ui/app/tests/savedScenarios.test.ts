@@ -7,10 +7,13 @@ import { applyCommands } from '../../features/fault-editor/editFaults';
 import { openSavedScenario, SCENARIO_ACTIONS } from '../../features/my-scenarios/scenarioActions';
 import { setPresenting } from '../../features/present/presentationGuide';
 import { hasWorkAtRisk } from '../../lib/unsavedWork';
+import { getPageAction } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
 import { readEntry } from '../../state/drafts/draftEntries';
 import { getSaveStatus } from '../../state/drafts/scenarioAutosave';
 import { listScenarios, scenarioStorage } from '../../state/drafts/scenarioStorage';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { getLessonStore } from '../../state/stores/lessonStore';
 import { noticeStore } from '../../state/stores/noticeStore';
 import type { Tab } from '../testing/appInFakeBrowser';
 import {
@@ -20,6 +23,7 @@ import {
   settle,
   stored,
 } from '../testing/appInFakeBrowser';
+import { COUNTEREXAMPLE } from '../testing/modeWalkMaterial';
 import { annotateRun } from '../../state/drafts/annotateRun';
 import { initPageTranslations } from '../startup/i18nSetup';
 
@@ -265,5 +269,26 @@ describe('nothing is lost', () => {
     stored.setItem('conclave.scenario.x', '{"form":2}\n{}');
     await saveDemo();
     expect(listScenarios().damaged).toEqual(['x']);
+  });
+});
+
+describe('Make your own demo', () => {
+  const asksForName = (app: App): boolean => {
+    getPageAction('demo').go(app, '');
+    return pageStore.getState().isNaming;
+  };
+
+  it('asks for the name of an ordinary run', async () => {
+    expect(asksForName((await openTab()).app)).toBe(true);
+  });
+
+  it.each<[string, Scenario, (app: App) => void]>([
+    ['Present', DEMO, () => setPresenting(true)],
+    ['the lesson editor', DEMO, (app) => getLessonStore(app).setState({ writing: true })],
+    ['a counterexample', COUNTEREXAMPLE, () => undefined],
+  ])('leaves no request behind in %s, which has no name field', async (_, scenario, enter) => {
+    const { app } = await openTab(await createRunLink(scenario));
+    enter(app);
+    expect(asksForName(app)).toBe(false);
   });
 });

@@ -65,5 +65,13 @@ export const getShownApp = ({ router }: App): App => router.apps[router.shown.ge
 export const getActiveApp = (app: App): App =>
   getComparison(getShownApp(app))?.combinedApp ?? getShownApp(app);
 
-export const canNameRun = (app: App): boolean =>
-  app === app.router.apps.simulate && getComparison(app) === null;
+/** True if the top bar can show the field for the run's name. */
+export function canNameRun(app: App): boolean {
+  const { router, session, stores, mode, guide } = app;
+  const { isProjected, collectsScenes } = guide.getState();
+  if (app !== router.apps.simulate || getComparison(app) !== null || isProjected) return false;
+  const isStory =
+    mode.getState().kind === 'counterexample' && stores.view.getState().panel === 'violation';
+  // The lesson editor has a title field of its own.
+  return !isStory && (!collectsScenes || session.isOwnWork);
+}
