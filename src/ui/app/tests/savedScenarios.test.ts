@@ -4,6 +4,7 @@ import { createNumberedNodes } from '../../../scenario/numberedNodes';
 import type { Scenario } from '../../../scenario/types';
 import { reopenWithBug } from '../../features/counterexample/bugActions';
 import { applyCommands } from '../../features/fault-editor/editFaults';
+import { drawSavedScenario } from '../../features/my-scenarios/drawSavedScenario';
 import { openSavedScenario, SCENARIO_ACTIONS } from '../../features/my-scenarios/scenarioActions';
 import { setPresenting } from '../../features/present/presentationGuide';
 import { hasWorkAtRisk } from '../../lib/unsavedWork';
@@ -141,6 +142,24 @@ describe('saving', () => {
     await settle();
     expect(listSaved()).toEqual({ Demo: FAULTS });
   });
+});
+
+it.each([
+  ['crash', 'restart'],
+  ['pause', 'resume'],
+] as const)('the thumbnail shows a %s, and not the %s that repairs it', async (fault, repair) => {
+  const commands = [
+    { atMs: 500, do: fault, node: '99' },
+    { atMs: 2500, do: repair, node: '99' },
+  ];
+  const draw = async (count: number) => {
+    const { app } = await openTab(
+      await createRunLink({ ...DEMO, commands: commands.slice(0, count) }),
+    );
+    annotateRun(app, { name: 'Demo' });
+    return drawSavedScenario(app.session.savedAs!.id);
+  };
+  expect(await draw(2)).toEqual(await draw(1));
 });
 
 describe('an edit of a saved scenario', () => {

@@ -1,4 +1,5 @@
 /** Draws the thumbnail of a saved scenario, at its last fault other than a repair. */
+import { isRepair } from '../../../engine/commands/commandTable';
 import { loadProperties } from '../../../properties/registry';
 import { loadScenarioFile } from '../../../scenario/loadScenario';
 import type { Scenario } from '../../../scenario/types';
@@ -19,9 +20,7 @@ export async function drawSavedScenario(id: string): Promise<SvgShape> {
   const { scenario, algorithm } = requireValue(await loadScenarioFile(text));
   await loadProperties(algorithm);
   const session = createSession(scenario, algorithm);
-  const faults = session.commands.filter(
-    ({ command }) => !['heal', 'restart'].includes(command.do),
-  );
+  const faults = session.commands.filter(({ command }) => !isRepair(command));
   if (faults.length === 0) seekToEndOfFirstElection(session);
   else session.advanceTo(Math.max(...faults.map(({ us }) => us)), MAX_EVENTS);
   return drawThumbnail(session);
