@@ -32,10 +32,6 @@ export class LeaderBar {
     return Number(await this.slider.getAttribute('aria-valuenow'));
   }
 
-  async getMsPerPixel(): Promise<number> {
-    return (await this.getSpanMs()) / (await getBox(this.slider)).width;
-  }
-
   /** Waits for the text that a screen reader announces as the slider's value. */
   async expectDescription(text: RegExp): Promise<void> {
     await expect(this.slider).toHaveAttribute('aria-valuetext', text);

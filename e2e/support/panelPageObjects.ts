@@ -1,4 +1,4 @@
-/** The page objects for the five tabs of the details panel. */
+/** The page objects for the tabs of the details panel. `StepsPage` has the rows of Steps. */
 import type { Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';

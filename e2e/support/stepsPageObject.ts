@@ -12,17 +12,13 @@ export class StepsPage {
   readonly currentRow: Locator;
   /** The faded rows after the playhead. */
   readonly laterRows: Locator;
-  readonly bands: Locator;
   readonly scroller: Locator;
   readonly diagram: Locator;
-  readonly arrows: Locator;
   /** The names of the messages in a presentation. */
   readonly legend: Locator;
   readonly card: Locator;
   readonly filterButton: Locator;
   readonly search: Locator;
-  readonly node: Locator;
-  readonly type: Locator;
   readonly everyEvent: Locator;
   readonly goToCurrent: Locator;
 
@@ -33,16 +29,12 @@ export class StepsPage {
     this.rows = this.list.getByRole('option');
     this.currentRow = this.list.getByRole('option', { selected: true });
     this.laterRows = this.list.locator('[data-later]');
-    this.bands = this.list.locator('[data-kind=band]');
     this.scroller = this.body.locator('.steps__scroller');
     this.diagram = this.body.locator('.steps__diagram');
-    this.arrows = this.diagram.locator('.seq__arrow');
     this.legend = this.body.locator('.steps__legend');
     this.card = this.body.locator('.steps__card');
     this.filterButton = this.button('Filter');
     this.search = this.body.getByRole('searchbox', { name: 'Search steps' });
-    this.node = this.body.getByRole('combobox', { name: 'Node', exact: true });
-    this.type = this.body.getByRole('combobox', { name: 'Message type' });
     this.everyEvent = this.body.getByRole('checkbox', { name: 'Show every event' });
     this.goToCurrent = this.button('Go to the current step');
   }
