@@ -1,5 +1,7 @@
 /** Lists the values of any command as fields, and writes them back. */
 import type { Command, Json, NodeId } from '../../../engine/protocol';
+import type { JsonObject } from '../../../scenario/copyAsPlainJson';
+import { isJsonObject } from '../../../scenario/copyAsPlainJson';
 import { parseTypedNumber } from '../../../scenario/parsing/parseTypedNumber';
 import type { CommandRecord, RunView } from '../../../session/types';
 
@@ -11,20 +13,15 @@ export interface CommandField {
   readonly value: Json;
 }
 
-type JsonObject = { readonly [key: string]: Json };
-
 /** The time has a field of its own, and the rest identifies the command. */
 const FIXED_KEYS = new Set(['do', 'atMs', 'after', 'id', 'origin', 'unsupportedTarget']);
 const TARGET_KEYS = new Set(['node', 'nodes', 'from', 'to']);
 /** Their keys are the algorithm's, so `node` need not name a node there. */
 const FREE_OBJECTS = new Set(['params', 'args']);
 
-const isObject = (value: Json): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 function listFields(value: Json, path: readonly string[]): readonly CommandField[] {
   if (value === null) return [];
-  if (isObject(value))
+  if (isJsonObject(value))
     return Object.entries(value).flatMap(([key, one]) =>
       path.length === 0 && FIXED_KEYS.has(key) ? [] : listFields(one, [...path, key]),
     );

@@ -22,7 +22,7 @@ export interface PresenterNotes {
   readonly fullText: readonly string[];
   readonly ask: { readonly text: string; readonly options: readonly PresenterNotesOption[] } | null;
   readonly task: { readonly text: string; readonly hint: string; readonly done: string } | null;
-  /** What the next click does. `keyEvent` steps to the next key event of a single run. */
+  /** What the next click does. `keyEvent` plays to the next stop of a run outside a lesson. */
   readonly next: PresentationStep | 'keyEvent' | 'round';
   /** The label of the button that leaves a branch, or null outside one. */
   readonly returnLabel: string | null;

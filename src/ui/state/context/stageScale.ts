@@ -42,7 +42,7 @@ function getPresentationScale(widthPx: number): number {
  * Returns the cluster view's scale, in CSS px per drawing unit. A larger browser font increases the
  * scale, but a smaller font never reduces it.
  */
-export function getStageScale(widthPx: number, isProjected = false): number {
+export function getStageScale(widthPx: number, isProjected: boolean): number {
   return Math.max(
     isProjected && !isSmallPage() ? getPresentationScale(widthPx) : 1,
     getTextScale(),

@@ -31,7 +31,7 @@ export function ActivityLink({ activity, className, tip, children }: ActivityLin
   const { t } = useTranslation();
   // A score takes the place of the check mark.
   const isDone = activity.questions.length === 0 && isCompleted(activity);
-  // Nothing checks the answer to a textbook exercise, so it gets no check mark.
+  // A textbook exercise is complete once its answer is shown, even if it was not solved.
   const isViewed = isDone && activity.kind === 'scenario';
   const Icon = isViewed ? Eye : isDone ? Check : ICONS[activity.kind];
   const values = { kind: t(`learn.kind.${activity.kind}`), title: activity.title };
