@@ -157,11 +157,11 @@ describe('user actions', () => {
     session.advanceTo(3_000_000, Infinity);
     const forked = session.hashAt();
     expect(forked).not.toBe(before);
-    expect(session.undo()?.action).toEqual({ do: 'crash', node: 'n3' });
+    expect(session.undo()?.kind).toBe('act');
     expect(session.playhead.us).toBe(700_000);
     session.seekUs(3_000_000);
     expect(session.hashAt()).toBe(before);
-    expect(session.redo()?.action).toEqual({ do: 'crash', node: 'n3' });
+    expect(session.redo()?.kind).toBe('act');
     session.seekUs(3_000_000);
     expect(session.hashAt()).toBe(forked);
   });
@@ -237,7 +237,7 @@ describe('several actions at the same time', () => {
     session.seekUs(900_000);
     expect(session.hashAt()).toBe(computeFreshHash(session));
     expect(session.commands[0]?.outcome?.effect).toBe('done');
-    expect(session.undo()?.action).toEqual({ do: 'crash', node: 'n2' });
+    expect(session.undo()?.kind).toBe('act');
     expect(session.world.node('n2').up).toBe(true);
     expect(session.hashAt()).toBe(computeFreshHash(session));
   });

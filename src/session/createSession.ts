@@ -314,7 +314,7 @@ class SessionImpl implements Session {
     // Simulate the rest of this timestamp, because the node accepts or refuses the request in a
     // separate event.
     if (action.do === 'request' || action.do === 'act') this.recorder.reach(us, Infinity);
-    this.remember({ kind: 'act', action }, before, hasMovedLimit ? -1 : event);
+    this.remember({ kind: 'act' }, before, hasMovedLimit ? -1 : event);
     return { index, dropped };
   }
 
@@ -345,7 +345,7 @@ class SessionImpl implements Session {
     else this.fork(event, this.timeAt(event), changed);
     this.recorder.reach(frontierUs, MAX_RECOMPUTED_EVENTS);
     this.seekUs(Math.min(playhead.us, this.recorder.reachedUs));
-    this.remember({ kind: event < 0 ? 'edit' : 'act', action: null }, before, event);
+    this.remember({ kind: event < 0 ? 'edit' : 'act' }, before, event);
     return true;
   }
 
@@ -360,7 +360,7 @@ class SessionImpl implements Session {
       ...(comments?.length && { comments }),
     };
     this.goTo({ ...before, scenario, commands }, -1);
-    this.remember({ kind: 'act', action: null }, before, -1);
+    this.remember({ kind: 'act' }, before, -1);
   }
 
   open(scenario: Scenario, algorithm: Algorithm, at?: number): void {
@@ -369,7 +369,7 @@ class SessionImpl implements Session {
     this.start(scenario, algorithm, scenario.commands ?? []);
     this.runId = this.revision;
     if (at !== undefined) this.seekEvent(at);
-    this.remember({ kind: 'edit', action: null }, before, -1);
+    this.remember({ kind: 'edit' }, before, -1);
   }
 
   private version(): RunVersion {

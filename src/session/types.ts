@@ -78,7 +78,6 @@ export interface UserActionResult {
 /** The change that an undo or a redo applied to. */
 export interface UndoableChange {
   readonly kind: 'act' | 'edit';
-  readonly action: CommandAction | null;
 }
 
 /** What the user says about a run. An empty name or list removes it. */
