@@ -40,7 +40,9 @@ describe('election records', () => {
     driver.advance(0).do({ do: 'crash', node: 'leader' }).hup('n3').settle();
     const { elections, leadershipPeriods } = buildHistory(driver.facts, NODES, true);
     expect(elections).toMatchObject([{ opener: null, winner: 'n3', rounds: 1 }]);
-    expect(leadershipPeriods[0]).toMatchObject({ leader: 'n1', why: 'crashed' });
+    const end = driver.facts.find(({ fact }) => fact === 'unseated');
+    expect(end).toMatchObject({ node: 'n1', why: 'crashed' });
+    expect(leadershipPeriods[0]).toMatchObject({ leader: 'n1', toEvent: end?.event });
     expect(leadershipPeriods[1]).toMatchObject({ leader: 'n3', toUs: null });
   });
 

@@ -3,15 +3,7 @@
  * or ballot (see engine/README.md). The records are updated incrementally, and rebuilt when the user changes the past.
  */
 import { findReachableNodes } from '../lib/graphs/graphSearch';
-import type {
-  Topology,
-  Attempt,
-  Fact,
-  LinkName,
-  NodeId,
-  LeadershipEndReason,
-  Micros,
-} from '../engine/protocol';
+import type { Topology, Attempt, Fact, LinkName, NodeId, Micros } from '../engine/protocol';
 
 export interface LeadershipPeriodRecord {
   readonly leader: NodeId;
@@ -20,7 +12,6 @@ export interface LeadershipPeriodRecord {
   readonly fromUs: Micros;
   toEvent: number | null;
   toUs: Micros | null;
-  why: LeadershipEndReason | null;
 }
 
 /**
@@ -47,7 +38,6 @@ export interface ElectionRecord {
 /** A time range in which a live node believed that it was the leader. */
 export interface SelfDeclaredLeaderPeriod {
   readonly node: NodeId;
-  readonly attempt: Attempt;
   readonly fromUs: Micros;
   toUs: Micros | null;
 }
@@ -212,7 +202,7 @@ export class ElectionHistory {
   private processFact(fact: Fact): void {
     switch (fact.fact) {
       case 'belief':
-        return this.onBelief(fact.node, fact.leader, fact.attempt, fact.us);
+        return this.onBelief(fact.node, fact.leader, fact.us);
       case 'crashed':
         return this.onCrash(fact.node, fact.us);
       case 'up':
@@ -226,7 +216,7 @@ export class ElectionHistory {
       case 'seated':
         return this.onLeaderEstablished(fact.node, fact.attempt, fact.event, fact.us);
       case 'unseated':
-        return this.onLeadershipEnded(fact.node, fact.event, fact.us, fact.why);
+        return this.onLeadershipEnded(fact.node, fact.event, fact.us);
       case 'links':
         return this.changeNetwork(() => (this.cuts = fact.cuts));
       default:
@@ -234,7 +224,7 @@ export class ElectionHistory {
     }
   }
 
-  private onBelief(node: NodeId, leader: NodeId | null, attempt: Attempt | null, us: Micros): void {
+  private onBelief(node: NodeId, leader: NodeId | null, us: Micros): void {
     const known = this.known.get(node);
     if (known === undefined) return;
     const before = known.leader;
@@ -242,12 +232,7 @@ export class ElectionHistory {
     known.leader = leader;
     if ((leader ?? node) !== node) this.openAttempts.delete(node);
     if (leader === node) {
-      const span: SelfDeclaredLeaderPeriod = {
-        node,
-        attempt: attempt ?? 0,
-        fromUs: us,
-        toUs: null,
-      };
+      const span: SelfDeclaredLeaderPeriod = { node, fromUs: us, toUs: null };
       this.selfBeliefs.push(span);
       this.openSelfBeliefs.set(node, span);
     }
@@ -271,7 +256,6 @@ export class ElectionHistory {
       fromUs: us,
       toEvent: null,
       toUs: null,
-      why: null,
     };
     this.leadershipPeriods.push(period);
     this.openPeriods.set(leader, period);
@@ -315,17 +299,11 @@ export class ElectionHistory {
       this.close(election, leader, event, us);
   }
 
-  private onLeadershipEnded(
-    leader: NodeId,
-    event: number,
-    us: Micros,
-    why: LeadershipEndReason,
-  ): void {
+  private onLeadershipEnded(leader: NodeId, event: number, us: Micros): void {
     const period = this.openPeriods.get(leader);
     if (period === undefined) return;
     period.toEvent = event;
     period.toUs = us;
-    period.why = why;
     this.openPeriods.delete(leader);
     this.losses.push({ node: null, leader });
   }

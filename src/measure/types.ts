@@ -7,7 +7,6 @@ import type {
   EventKind,
   EventRecord,
   Fact,
-  LeadershipEndReason,
   Micros,
   NodeId,
   SentMessageRecord,
@@ -65,7 +64,6 @@ export interface LeadershipPeriod {
   /** The event at which the leadership ended. Null if the node is still the leader. */
   readonly toEvent: number | null;
   readonly toUs: Micros | null;
-  readonly why: LeadershipEndReason | null;
 }
 
 export interface Election {
@@ -86,7 +84,6 @@ export interface Election {
 /** A period during which a running node believed that it was the leader. */
 export interface LeadershipClaim {
   readonly node: NodeId;
-  readonly attempt: Attempt;
   readonly fromUs: Micros;
   readonly toUs: Micros | null;
 }

@@ -172,11 +172,11 @@ export class RecordedRun implements RunView {
         const period = this.leadershipPeriods.find(
           (one) => one.leader === fact.node && one.toUs === null,
         );
-        if (period) Object.assign(period, { toEvent: event, toUs: us, why: fact.why });
+        if (period) Object.assign(period, { toEvent: event, toUs: us });
         if (election?.endUs !== null) this.elections.push(createElection(event, us, null));
       }
       if (fact.fact === 'seated') {
-        const open = { toEvent: null, toUs: null, why: null };
+        const open = { toEvent: null, toUs: null };
         const { node: leader, attempt } = fact;
         this.leadershipPeriods.push({ leader, attempt, fromEvent: event, fromUs: us, ...open });
         if (election?.endUs === null) {
