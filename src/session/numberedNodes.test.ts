@@ -63,6 +63,14 @@ describe('the node list', () => {
     ).toEqual([expect.stringMatching(message)]);
   });
 
+  it.each([
+    ['link', { nodes: [3, '07'] }],
+    ['file', { nodes: [3, 7], clocks: { '07': { ppm: 5 } } }],
+  ] as const)('explains a leading zero that it cannot drop in a %s', async (mode, document) => {
+    const result = await loadScenarioDocument({ v: 2, algorithm: 'ring', ...document }, mode);
+    expect(result).toMatchObject({ problems: [{ hint: 'Write 7, without leading zeros.' }] });
+  });
+
   it('reads 17 and "17" alike wherever a node is named, and saves the short form', async () => {
     const write = (a: unknown, b: unknown) => ({
       nodes: [a, b, 3],
