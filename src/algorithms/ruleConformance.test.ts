@@ -6,7 +6,6 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { RuleCondition, RuleConditionTable, Step } from '../engine/protocol';
-import { doesRuleApply } from '../sdk/ruleConditionHelpers';
 import { isRequiredToHaveAllDocsAndTests } from './testing/completeAlgorithms';
 import type { VariantUnderTest } from './testing/conformanceRuns';
 import {
@@ -43,7 +42,8 @@ function assertGuardsMatchStep(guards: GuardEntries, step: Step, tally: Tally): 
   for (const effect of step.effects) if (effect.do === 'rule') applied.add(effect.id);
   for (const [id, evaluate] of guards) {
     const found = evaluate(step);
-    if (doesRuleApply(found) !== applied.has(id)) {
+    const applies = found !== null && found.every(({ holds }) => holds);
+    if (applies !== applied.has(id)) {
       const { number, kind } = step.event;
       const where = `event ${number} (${kind} ${step.message?.type ?? ''}) at ${step.node}`;
       const details = JSON.stringify(found);

@@ -4,6 +4,7 @@ import { countStartupEvents } from '../lib/countStartupEvents';
 import { MAX_SENTENCE_CODE_POINTS } from '../scenario/limits';
 import { hasRandomTarget } from '../scenario/commandKey';
 import type { ScenarioComment } from '../scenario/types';
+import { listCommands } from '../session/commands/editCommands';
 import { findHighlightEvent } from '../session/goals/findHighlightEvent';
 import type { CommandRecord, RunAnnotations, RunView, Session } from '../session/types';
 import { describeRow, formatRow } from '../narration/steps/rowText';
@@ -74,7 +75,7 @@ interface Anchor {
 /** Returns null if no condition finds the event's step again. */
 function createAnchor(original: RunView, event: number): Anchor | null {
   const run = copyRun(original);
-  const commands = original.commands.map(({ command }) => command);
+  const commands = listCommands(original);
   if (event >= MAX_EVENTS) return null;
   run.seekEvent(event + 1);
   run.computeTo(0, MAX_EVENTS);
@@ -140,6 +141,9 @@ export function convertHighlightToComments(original: RunView): RunAnnotations {
     const changes = event < 0 || isChanged ? null : anchorComment(run, event, say);
     if (changes !== null) run.annotate(changes);
   }
-  const commands = run.commands.map(({ command }) => command);
-  return { comments: run.scenario.comments ?? [], commands, dropsHighlight: true };
+  return {
+    comments: run.scenario.comments ?? [],
+    commands: listCommands(run),
+    dropsHighlight: true,
+  };
 }

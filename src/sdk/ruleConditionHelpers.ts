@@ -1,5 +1,5 @@
 /** Helpers for recording and displaying the conditions of rules. */
-import type { Context, RuleCondition, Json, Step, RuleConditionValues } from '../engine/protocol';
+import type { Context, Json, Step, RuleConditionValues } from '../engine/protocol';
 
 /**
  * Records the same condition for several pseudocode rules, so that the UI can show why each did or
@@ -21,14 +21,6 @@ export function formatPseudocodeValue(value: Json | undefined): string {
   return Array.isArray(value)
     ? value.map(formatPseudocodeValue).join(', ') || 'none'
     : String(value);
-}
-
-/**
- * True if a pseudocode rule applies: the step reached it (`guards` is not null) and all its
- * conditions hold.
- */
-export function doesRuleApply(guards: readonly RuleCondition[] | null): boolean {
-  return guards !== null && guards.every(({ holds }) => holds);
 }
 
 /**

@@ -7,7 +7,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RuleConditionTable, Step } from '../engine/protocol';
 import { loadAlgorithmWithWorkload } from '../scenario/loadWorkload';
-import { doesRuleApply } from '../sdk/ruleConditionHelpers';
 import { loadWorkload, workloadKinds } from './registry';
 import { runScenarioDocument } from './testing/recordWorkloadTrace';
 
@@ -40,7 +39,8 @@ function assertGuardsMatchStep(guards: RuleConditionTable, step: Step, held: Set
   for (const effect of step.effects) if (effect.do === 'rule') applied.add(effect.id);
   for (const [id, evaluate] of Object.entries(guards)) {
     const found = evaluate(step);
-    if (doesRuleApply(found) !== applied.has(id)) {
+    const applies = found !== null && found.every(({ holds }) => holds);
+    if (applies !== applied.has(id)) {
       const { number, kind } = step.event;
       const details = JSON.stringify(found);
       throw new Error(

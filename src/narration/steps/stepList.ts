@@ -124,8 +124,8 @@ export function* iterateStepsBefore(
 }
 
 /** Returns the step to which a step forward from `events` events leads. */
-export function findStepAfter(run: RunView, events: number, options?: StepOptions): RunStep | null {
-  return iterateStepsAfter(run, events, options).next().value ?? null;
+export function findStepAfter(run: RunView, events: number): RunStep | null {
+  return iterateStepsAfter(run, events).next().value ?? null;
 }
 
 /** Returns the step that is shown after `events` events: the last one that has begun. */
