@@ -19,7 +19,7 @@ import type { StageScene } from '../types';
 const STAGES = [
   ['desktop', 920, 530],
   ['laptop', 1006, 520],
-  ['open timeline', 920, 260],
+  ['short window', 920, 260],
   ['phone', 390, 390],
   ['half a phone', 390, 240],
 ] as const;

@@ -200,7 +200,7 @@ export interface BlockedMessages {
 
 /**
  * A notable occurrence in a run, such as a role change or a crash, with its event number and time.
- * Facts are sparse and append-only, so the UI's timelines and election statistics can be built
+ * Facts are sparse and append-only, so captions and election statistics can be built
  * without reading the full trace.
  */
 export type Fact = { readonly event: number; readonly us: Micros } & (

@@ -26,7 +26,7 @@ export interface EventSymbolStyle {
   readonly isCritical?: true;
 }
 
-/** The symbols that mark events on the timelines, ordered from most to least severe. */
+/** The symbols that mark key events, ordered from most to least severe. */
 const SYMBOL_DEFINITIONS = {
   violation: {
     path: 'M0 -6 L6 5 L-6 5 Z',

@@ -13,7 +13,7 @@ import type { Problem, Result } from '../types';
 import { decodeEscapes, repairFragment } from './repairLink';
 
 export interface EmbedOptions {
-  /** True to show the leader timeline and the step buttons. False to show only the Play button. */
+  /** True to show the leader bar and the step buttons. False to show only the Play button. */
   readonly controls: boolean;
   /** The time at which playback starts, in milliseconds. Null means the start of the run. */
   readonly fromMs: number | null;
