@@ -127,7 +127,7 @@ const ALLOWED_IMPORTS = {
     internal: [
       SHARED_TYPES,
       COMMAND_TABLE,
-      ...modulePaths('scenario', 'session', 'narration', 'lib'),
+      ...modulePaths('scenario', 'session', 'measure', 'narration', 'lib'),
     ],
     packages: [],
   },

@@ -14,6 +14,7 @@ import {
   findCommandEvent,
   findWholeStep,
   iterateMatches,
+  listLeadersAfter,
   listMatchingNodes,
 } from './placeComments';
 
@@ -93,7 +94,8 @@ function createAnchor(original: RunView, event: number): Anchor | null {
   const was = [...formatRow(describeRow(run, step)).replaceAll(/\p{C}/gu, ' ')]
     .slice(0, MAX_SENTENCE_CODE_POINTS)
     .join('');
-  const rest = { ...condition, atMs: step.us / 1000, was };
+  const leaders = listLeadersAfter(run, step.until);
+  const rest = { ...condition, atMs: step.us / 1000, was, leaders };
   if (base === undefined) return { anchor: rest, commands };
   const { index, command } = base.record;
   const id = findId(run, base.record)!;

@@ -113,6 +113,18 @@ describe('a comment', async () => {
     expect(describePlaces(run)).toEqual([`found: ${TAKES_OVER}`]);
   });
 
+  it('is marked if its step is the same, but other nodes lead', async () => {
+    const run = await openDemo('heals');
+    expect(run.scenario.comments).toMatchObject([{ leaders: ['23', '42'] }]);
+    const commands = listCommands(run);
+    run.amend(moveCommand(run, 2, 1_510_000, () => false));
+    expect(describePlaces(run)).toEqual(['changed: The network heals']);
+    run.amend(commands);
+    const nodes = [1, 2, 3, 4, 5].map((priority) => ({ id: `${priority}`, priority }));
+    run.open(renameNodes(run.toScenario(), nodes), run.algorithm);
+    expect(describePlaces(run)).toEqual(['found: The network heals']);
+  });
+
   it('waits under the preceding fault, and is not taken by a later fault or step', async () => {
     const run = await openDemo('Partition', TAKES_OVER);
     const commands = removeCommand(run, 1);

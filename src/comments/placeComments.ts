@@ -6,6 +6,7 @@
 import { COMMANDS } from '../engine/commands/commandTable';
 import type { EventCondition, Micros, NodeId } from '../engine/protocol';
 import { countStartupEvents } from '../lib/countStartupEvents';
+import { getStatusAfter } from '../measure/statusHistory';
 import { msToUs } from '../scenario/buildRunSpec';
 import type { ScenarioComment } from '../scenario/types';
 import { createSession } from '../session/createSession';
@@ -84,6 +85,12 @@ export function listMatchingNodes(
   return run.world.ids.filter((_, actor) => actors.includes(actor));
 }
 
+/** Lists the nodes that lead after the first `events` events, or still believe so. */
+export function listLeadersAfter(run: RunView, events: number): readonly NodeId[] {
+  const { working, conflicting, stale } = getStatusAfter(run.statusChanges, events);
+  return run.world.candidates.filter((id) => [working, ...conflicting, ...stale].includes(id));
+}
+
 /** Returns the nth match, or else the last one. */
 function takeNth(matches: Iterable<number>, nth: number): { event: number; isNth: boolean } | null {
   const found: number[] = [];
@@ -103,8 +110,8 @@ function placeAt(run: Session, event: number | null, state: Place['state']): Pla
   return { state, first: 0, until, us: 0 };
 }
 
-function placeComment(run: Session, comment: ScenarioComment): Place {
-  const { say: _say, after, atMs, was, when, ...filter } = comment;
+function findPlace(run: Session, comment: Omit<ScenarioComment, 'say' | 'leaders'>): Place {
+  const { after, atMs, was, when, ...filter } = comment;
   const commands = run.commands.toSorted((a, b) => a.us - b.us);
   const formerUs = atMs === undefined ? Infinity : msToUs(atMs);
   const own = commands.find(({ command }) => after !== undefined && command.id === after);
@@ -133,6 +140,15 @@ function placeComment(run: Session, comment: ScenarioComment): Place {
   }
   const similar = same ?? (node === undefined || when === 'acts' ? null : search(anyNode));
   return similar ? placeAt(run, similar.event, 'changed') : placeAt(run, baseEvent, 'missing');
+}
+
+/** The same step can have another picture: a heartbeat looks alike with one leader or two. */
+function placeComment(run: Session, { say: _say, leaders, ...anchor }: ScenarioComment): Place {
+  const place = findPlace(run, anchor);
+  if (place.state !== 'found' || leaders === undefined) return place;
+  const now = listLeadersAfter(run, place.until);
+  const isSame = now.length === leaders.length && now.every((id) => leaders.includes(id));
+  return isSame ? place : { ...place, state: 'changed' };
 }
 
 interface Placing {

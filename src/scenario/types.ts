@@ -149,6 +149,8 @@ export interface ScenarioComment extends Partial<EventCondition> {
   readonly atMs?: number;
   /** The step's row at that time, which is shown if the step changes. */
   readonly was?: string;
+  /** The nodes that led after the step at that time, stale ones included. Others mark the step as changed. */
+  readonly leaders?: readonly NodeId[];
   readonly say: string;
 }
 

@@ -31,9 +31,12 @@ export function renameNodes(scenario: Scenario, nodes: readonly RankedNode[]): S
     ...(commands && { commands: swapNodesInCommands(commands, rename) }),
     ...(comments && {
       comments: comments.map((comment) => {
-        const { node } = comment;
-        if (node === undefined) return comment;
-        return { ...comment, node: typeof node === 'string' ? rename(node) : node.map(rename) };
+        const { node, leaders } = comment;
+        return {
+          ...comment,
+          ...(node && { node: typeof node === 'string' ? rename(node) : node.map(rename) }),
+          ...(leaders && { leaders: leaders.map(rename) }),
+        };
       }),
     }),
     ...(params && {

@@ -123,6 +123,7 @@ function createCommentSchema(object: ObjectSchemaFactory): FieldSchema<ScenarioC
     ...filter,
     atMs: optionalKey(numberSchema(TIME_BOUNDS)),
     was: optionalKey(sentence),
+    leaders: optionalKey(listSchema(nodeIdSchema, 0, MAX_NODES, 'nodes')),
     say: sentence,
   });
 }
