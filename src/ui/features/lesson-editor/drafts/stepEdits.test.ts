@@ -10,7 +10,7 @@ import {
   parseLessonDraft,
   serializeLessonDraft,
 } from './lessonDraft';
-import { addStep, findOwnStart, prepareDeletion } from './stepEdits';
+import { addStep, findOwnStart, prepareDeletion, prepareExercise } from './stepEdits';
 
 const whole = lessonToDraft((await loadBuiltInLesson('bully')).lesson);
 const steps = findChain(whole, whole.scenes[0]!.key);
@@ -33,6 +33,21 @@ it.each(steps)('deletes or detaches $title', async (step) => {
   expect(await listEnds(editDraftScene(step.key, await findOwnStart(draft, step))(draft))).toEqual(
     ends,
   );
+});
+
+it('keeps the later steps if a question moves the end of its scene', async () => {
+  const { key, title } = steps[1]!;
+  const options = [
+    { text: 'Yes', right: true },
+    { text: 'No', right: false },
+  ];
+  const ask = { text: 'Will a node lead?', options };
+  const asked = (await prepareExercise(draft, key, { ask, until: { when: 'seated' } }))(draft);
+  const { [title]: moved, ...others } = await listEnds(asked);
+  expect(moved).not.toEqual(ends[title]);
+  expect({ ...others, [title]: ends[title] }).toEqual(ends);
+  const unmoved = (await prepareExercise(draft, key, { ask }))(draft);
+  expect(findChain(unmoved, key)).toHaveLength(steps.length);
 });
 
 it('moves the steps of a run together, and other scenes past them', () => {

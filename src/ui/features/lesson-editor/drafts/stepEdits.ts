@@ -3,7 +3,7 @@ import type { LessonScene } from '../../../../lessons';
 import { detachStep } from '../../../../lessons/detachStep';
 import { listContinuedScenes } from '../../../../lessons/sceneSteps';
 import type { DraftSceneChange } from './draftEdits';
-import { editDraftScene } from './draftEdits';
+import { addSceneExercise, editDraftScene } from './draftEdits';
 import type { DraftScene, LessonDraft } from './lessonDraft';
 import { deleteDraftScene, listRunGroup } from './sceneGroupEdits';
 import type { SceneScenarioAndRange } from './simulateScenePreview';
@@ -54,6 +54,11 @@ export async function findOwnStart(
   return { continues: undefined, from, beside, show };
 }
 
+async function findEnd(draft: LessonDraft, index: number): Promise<string> {
+  const preview = await simulateLessonScenePreview(getSceneRange(draft, draft.scenes[index]!));
+  return JSON.stringify('run' in preview && preview.until);
+}
+
 /**
  * Returns the edit that deletes a scene. The next step takes over its stretch of the run, unless that
  * would change the step's end or its question. It then gets a start of its own.
@@ -66,14 +71,28 @@ export async function prepareDeletion(
   const at = draft.scenes.findIndex((scene) => scene.key === key);
   const next = draft.scenes[at + 1];
   if (!next?.continues) return remove;
-  const findEnd = async (within: LessonDraft, index: number): Promise<string> => {
-    const preview = await simulateLessonScenePreview(getSceneRange(within, within.scenes[index]!));
-    return JSON.stringify('run' in preview && preview.until);
-  };
   const keepsEnd = (await findEnd(draft, at + 1)) === (await findEnd(remove(draft), at));
   const own = await findOwnStart(draft, next);
   const change = keepsEnd && !next.ask && !next.task ? { show: own.show } : own;
   return (current) => remove(editDraftScene(next.key, change)(current));
+}
+
+/**
+ * Returns the edit that adds a question or a task. If that moves the scene's end, the next step gets a
+ * start of its own, so that it still plays the same stretch.
+ */
+export async function prepareExercise(
+  draft: LessonDraft,
+  key: string,
+  change: DraftSceneChange,
+): Promise<(draft: LessonDraft) => LessonDraft> {
+  const add = addSceneExercise(key, change);
+  const at = draft.scenes.findIndex((scene) => scene.key === key);
+  const next = draft.scenes[at + 1];
+  if (!next?.continues) return add;
+  if (!change.task && (await findEnd(draft, at)) === (await findEnd(add(draft), at))) return add;
+  const own = await findOwnStart(draft, next);
+  return (current) => add(editDraftScene(next.key, own)(current));
 }
 
 /** Adds a step that continues the scene `key`, and plays nothing until its end is set. */

@@ -9,8 +9,8 @@ import type { AnswerSpecSuggestion } from '../../../../lessons';
 import { Button } from '../../../components/Button';
 import { BLANK_OPTIONS } from './ChoiceOptionsForm';
 import type { DraftSceneChange } from '../drafts/draftEdits';
-import { addSceneExercise } from '../drafts/draftEdits';
 import { draftStore } from '../drafts/draftStoreInstance';
+import { prepareExercise } from '../drafts/stepEdits';
 import type { SuggestedQuestion, TranslateFn } from '../drafts/suggestExercises';
 import { getNewLeaderCondition, suggestQuestions, suggestTasks } from '../drafts/suggestExercises';
 import type { ScenePreviewResult } from './useScenePreview';
@@ -52,7 +52,7 @@ export function ExerciseSuggestions({ scene, preview, specs, prefersComputed }: 
   const questions = showAll ? all : all.slice(0, INITIAL_QUESTION_COUNT);
   const tasks = showAll ? suggestions.tasks : suggestions.tasks.slice(0, prefersComputed ? 0 : 1);
   const add = (change: DraftSceneChange): void =>
-    draftStore.change(addSceneExercise(scene, change));
+    void prepareExercise(draftStore.store.getState().draft, scene, change).then(draftStore.change);
   return (
     <>
       <div className="stack writing__ready" role="group" aria-labelledby={`${scene}-ask`}>
