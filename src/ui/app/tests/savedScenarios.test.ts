@@ -142,6 +142,31 @@ describe('saving', () => {
     await settle();
     expect(listSaved()).toEqual({ Demo: FAULTS });
   });
+
+  it('is not changed by Undo or Redo in Present', async () => {
+    const { app } = await saveDemo();
+    annotateRun(app, { name: 'Second' });
+    annotateRun(app, { name: 'Third' });
+    app.controls.undo();
+    setPresenting(true);
+    for (const action of ['undo', 'undo', 'redo'] as const) {
+      app.controls[action]();
+      await settle();
+      expect(readSaved()).toMatchObject([{ name: 'Second', comments: COMMENTS }]);
+    }
+    setPresenting(false);
+    app.controls.redo();
+    expect(app.session.scenario.name).toBe('Third');
+  });
+
+  it('does not give way to an earlier run by Undo in Present', async () => {
+    const { app } = await openTab();
+    await app.modes.navigate({ kind: 'scenario', id: 'bully/tanenbaum' });
+    expect(app.controls.canUndo()).toBe(true);
+    setPresenting(true);
+    expect(app.controls.canUndo()).toBe(false);
+    setPresenting(false);
+  });
 });
 
 it.each([

@@ -12,12 +12,10 @@ import { sortCommands } from '../../../session/commands/editCommands';
 import type { CommandRecord } from '../../../session/types';
 import { getRoomAfterCommand } from '../../state/actions/branchActions';
 import type { App } from '../../state/context/appContext';
+import { isPresentingSaved } from '../../state/player/undoManager';
 
 /** The most events that are simulated at once to reach the last command. */
 const MAX_EVENTS_AHEAD = 100_000;
-
-const isPresentingSaved = ({ guide, session }: App): boolean =>
-  guide.getState().isProjected && session.savedAs !== null;
 
 /** The script of a lesson or a presentation stays as it is, and so does a saved scenario that is presented. */
 export function canEdit(app: App, { origin }: Pick<Command, 'origin'>): boolean {

@@ -29,6 +29,13 @@ export interface UndoManager {
   canRedo(): boolean;
 }
 
+/** Nothing changes a saved scenario while it is presented. */
+export const isPresentingSaved = ({
+  guide,
+  session,
+}: Pick<UndoDependencies, 'guide' | 'session'>): boolean =>
+  guide.getState().isProjected && session.savedAs !== null;
+
 export function createUndoManager({
   session,
   stores,
@@ -61,11 +68,15 @@ export function createUndoManager({
     stores.player.setState({ playing: false });
     onChange();
   };
-  /** Undo stops at the start of a lesson scene or a branch. */
-  const isAtSceneStart = (): boolean =>
-    (guide.getState().ownsRun || stores.branch.getState() !== null) && history.hasJustOpened;
+  /** Undo stops at the start of a lesson scene, a presented run or a branch. */
+  const isAtStart = (): boolean => {
+    const { ownsRun, isProjected } = guide.getState();
+    return (ownsRun || isProjected || stores.branch.getState() !== null) && history.hasJustOpened;
+  };
+  const isLocked = (): boolean => isPresentingSaved({ guide, session });
   const canUndo = (): boolean =>
-    isAtSceneStart() ? history.hasJustMoved : session.canUndo || history.canUndo;
+    isAtStart() || isLocked() ? history.hasJustMoved : session.canUndo || history.canUndo;
+  const canRedoRunChange = (): boolean => session.canRedo && !isLocked();
   return {
     recordRunChange: () => history.recordRunChange(),
     recordOpen: () => history.recordOpen(stores.view.getState().positions),
@@ -76,8 +87,8 @@ export function createUndoManager({
     undo: () => {
       if (canUndo()) applyStep(history.undo(session.canUndo), -1);
     },
-    redo: () => applyStep(history.redo(session.canRedo), 1),
+    redo: () => applyStep(history.redo(canRedoRunChange()), 1),
     canUndo,
-    canRedo: () => history.canRedo(session.canRedo),
+    canRedo: () => history.canRedo(canRedoRunChange()),
   };
 }

@@ -130,5 +130,6 @@ export interface GuideReader {
     | 'isOpening'
     | 'afterFault'
     | 'collectsScenes'
+    | 'isProjected'
   >;
 }
