@@ -1,5 +1,6 @@
 /** Arranges the nodes of a workload with panels: its callers, the candidates' disc or ring, and any store above them. */
 import type { NodeId, SidePanel } from '../../../engine/protocol';
+import { hasPrimary } from '../../../measure/clusterStatus';
 import type { RunView } from '../../../session/types';
 import type { Arrangement } from '../../clusterScene';
 import { addPartition } from '../../layout/chooseLessonNodeLayout';
@@ -14,7 +15,7 @@ import type { Box, Point, StageViewOptions } from '../../types';
 import type { SmallStoreArrangement } from '../store/smallStore';
 import { LARGE_LABEL, placeCandidateLabels } from './candidateLabels';
 import type { PanelBoxes } from './panelBoxes';
-import { TAP_RADIUS, layOutSideColumn } from './sideColumn';
+import { TAP_RADIUS, layOutSideColumn, leaveCrownRoom } from './sideColumn';
 
 /** Room for the lines and messages between the disc and the panels, as a share of the free width. */
 const LANE_SHARE = 0.06;
@@ -92,7 +93,8 @@ export function arrangeCluster(
     isBare ||
     area.w < MIN_WIDTH_FOR_SIDE_LABELS ||
     (!isBeside && candidates.length > MAX_NODES_FOR_FULL_LABELS);
-  const left = layOutSideColumn(isBeside ? [...callers, ...loose] : callers, area, 'left', isTight);
+  const side = hasPrimary(run) ? leaveCrownRoom(area) : area;
+  const left = layOutSideColumn(isBeside ? [...callers, ...loose] : callers, side, 'left', isTight);
   const right = layOutSideColumn(isBeside ? [] : loose, area, 'right', isTight);
   const x =
     isBeside && area.h > 300 && callers.length === 1 && candidates.length < 5

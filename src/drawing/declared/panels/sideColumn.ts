@@ -1,5 +1,6 @@
 /** Lines up the nodes beside the cluster that have no panel, such as the customers. */
 import type { NodeId } from '../../../engine/protocol';
+import { CROWN_REACH } from '../../layout/nodeSizes';
 import { LABEL_LINE_HEIGHT } from '../../nodes/labelSizes';
 import type { NodeLabelPlacement } from '../../nodes/nodeLabelPlacement';
 import type { Box, Point } from '../../types';
@@ -10,6 +11,12 @@ const MAX_RADIUS = 26;
 export const TAP_RADIUS = 20.5;
 const LABEL_WIDTH = 84;
 const LABEL_GAP = 5;
+
+/** Returns the part of the box in which a column's first node has room for a crown. */
+export function leaveCrownRoom(box: Box): Box {
+  const room = (CROWN_REACH - 1) * MAX_RADIUS;
+  return { ...box, y: box.y + room, h: box.h - room };
+}
 
 export interface SideColumn {
   readonly width: number;
