@@ -81,6 +81,10 @@ function isCrowned(snapshot: SceneSnapshot, id?: string): boolean {
   return node !== undefined && (node.glyph === 'crown' || node.seated);
 }
 
+/** In the lock service, the crown is the primary's, and a master has a mark of its own. */
+const isMaster = (snapshot: SceneSnapshot, id?: string): boolean =>
+  isCrowned(snapshot, id) || findSceneNode(snapshot, id)?.glyph === 'keeps';
+
 const countCrowns = (snapshot: SceneSnapshot): number =>
   snapshot.scene.nodes.filter(({ id }) => isCrowned(snapshot, id)).length;
 
@@ -93,7 +97,12 @@ type Claim = readonly [words: RegExp, holds: ScenePredicate];
  * groups are node IDs.
  */
 const STATE_CLAIMS: readonly Claim[] = [
-  [/(n\d)(?:, which)?(?: alone)? (?:leads|is (?:still )?the (?:leader|master))/g, isCrowned],
+  [/(n\d)(?:, which)?(?: alone)? (?:leads|is (?:still )?the leader)/g, isCrowned],
+  [/(n\d)(?:, which)?(?: alone)? is (?:still )?the master/g, isMaster],
+  [
+    /(n\d) and (n\d) both believe they are the master/g,
+    (snapshot, one, other) => isMaster(snapshot, one) && isMaster(snapshot, other),
+  ],
   [/(n\d)(?: [^.\d]*?)? (?:becomes|is) the coordinator/g, isCrowned],
   [
     /(?:[Bb]oth )?(n\d) and (n\d) (?:are acting as|both remain) coordinator/g,
@@ -106,10 +115,15 @@ const STATE_CLAIMS: readonly Claim[] = [
   [/(n\d) alone leads/g, (snapshot) => countCrowns(snapshot) === 1],
   [/(n\d) still believes (?:that it leads|it is the leader)/g, isCrowned],
   [
-    /(n\d) and (n\d) both (?:(?:believe that they )?lead|believe they are the (?:leader|master))/g,
+    /(n\d) and (n\d) both (?:(?:believe that they )?lead|believe they are the leader)/g,
     (snapshot, one, other) => isCrowned(snapshot, one) && isCrowned(snapshot, other),
   ],
-  [/[Nn]obody leads|[Tt]here is no (?:leader|master)/g, (snapshot) => countCrowns(snapshot) === 0],
+  [/[Nn]obody leads|[Tt]here is no leader/g, (snapshot) => countCrowns(snapshot) === 0],
+  [
+    /[Tt]here is no master/g,
+    (snapshot) =>
+      !snapshot.scene.nodes.some(({ id }) => id.startsWith('n') && isMaster(snapshot, id)),
+  ],
   [
     /([a-z]\d)(?:, which)? is (?:dead|down)/g,
     (snapshot, node) => findSceneNode(snapshot, node)?.up === false,
