@@ -53,7 +53,7 @@ const singleKeyScenarios = defineScenarios(singleKeyBase, {
     highlight: {
       when: 'rivals',
       node: 'n2',
-      say: 'The key now holds n2’s name, but the paused n1 still believes it is the leader.',
+      say: 'n2 takes the key during n1’s pause, so two nodes claim to lead until n1 resumes.',
     },
     scenario: { commands: [{ atMs: 1500, do: 'pause', node: 'leader', forMs: 4500 }] },
   },

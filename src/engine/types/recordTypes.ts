@@ -41,6 +41,8 @@ export interface RecordCard {
   };
   readonly rows: readonly RecordCardRow[];
   readonly whenEmpty: RecordText;
+  /** An empty card keeps the place of its one shared row, so that the nodes beside it do not move. */
+  readonly keepsRow?: boolean;
   /** A banner above the rows, such as "Charged twice". */
   readonly alarm?: RecordText;
   /** Why the records cannot change, such as "No quorum". The card is then gray. */

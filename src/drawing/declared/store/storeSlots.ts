@@ -3,7 +3,7 @@ import type { NodeId, RecordCardRow, StorePanel, WorldView } from '../../../engi
 import type { StageViewOptions } from '../../types';
 import { getFoldRank, listUnfolded } from '../figures';
 
-/** One line of the picture. The fold has neither a row nor a node. */
+/** One line of the picture. The fold and the place of a missing row have neither a row nor a node. */
 export interface Slot {
   readonly row: RecordCardRow | null;
   readonly node: NodeId | null;
@@ -14,7 +14,7 @@ export const FOLD: Slot = { row: null, node: null };
 /** A candidate sits at its newest row. Those without a row come last. */
 export function listSlots(
   { ids }: WorldView,
-  { nodes: servers }: StorePanel,
+  { nodes: servers, card }: StorePanel,
   rows: readonly RecordCardRow[],
 ): readonly Slot[] {
   const newest = new Map<NodeId | null, RecordCardRow>();
@@ -23,6 +23,7 @@ export function listSlots(
       newest.set(row.owner, row);
   }
   return [
+    ...(card.keepsRow && rows.length === 0 ? [{ row: null, node: null }] : []),
     ...rows.map((row) => ({ row, node: newest.get(row.owner) === row ? row.owner : null })),
     ...ids
       .filter((id) => !servers.includes(id) && !newest.has(id))

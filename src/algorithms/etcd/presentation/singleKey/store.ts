@@ -66,6 +66,7 @@ export function describeStore(world: WorldView): StorePanel {
     columns: { owner: { key: 'store.value' }, value: { key: 'store.left' }, hasBars: true },
     rows: database === null ? [] : listRows(world, database),
     whenEmpty: describeEmptyStore(world, database !== null),
+    keepsRow: true,
   });
 }
 
