@@ -49,11 +49,6 @@ const NODE_FAULTS: readonly Fault[] = [
     seen: { node: /, slow clock$/ },
   },
   {
-    path: ['Clock', 'jump forward 1 s (no effect here)'],
-    expectedCommand: { do: 'clock', node: NODE, jumpMs: 1000 },
-    seen: { says: /n2's clock jumps forward/ },
-  },
-  {
     path: ['Client request', 'get x'],
     expectedCommand: { do: 'request', node: NODE, op: { get: 'x' } },
     seen: { says: /A client asks n2 for the value of “x”/ },

@@ -29,8 +29,6 @@ export const faultActionTexts = {
   'act.clockRate.slow': '{{percent}}% slow',
   'act.clockJump.ahead': 'jump forward {{ms, duration}}',
   'act.clockJump.back': 'jump back {{ms, duration}}',
-  'act.clockJump.ahead.idle': 'jump forward {{ms, duration}} (no effect here)',
-  'act.clockJump.back.idle': 'jump back {{ms, duration}} (no effect here)',
   'act.power': 'Power loss',
   'act.wipe': 'Crash and wipe disk',
   'act.disk': 'Disk',
@@ -44,7 +42,6 @@ export const faultActionTexts = {
   'act.ask': 'Ask the node to',
   'act.ask.one': '{{action}}',
 
-  'act.hold': 'Hold events',
   'act.holdHere': 'Hold events',
   'act.unhold': 'Release held events',
   'act.move': 'Move with arrow keys',

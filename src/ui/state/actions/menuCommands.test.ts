@@ -89,6 +89,22 @@ describe('available actions', () => {
     expect(commands).toContainEqual({ do: 'pause', node: 'n1', forMs: 7.5 });
   });
 
+  it('offer a clock jump only if the algorithm reads the wall clock', async () => {
+    const listJumps = async (wallClock: boolean) =>
+      getAllChoices(await createTestSession({ algorithm: 'etcd', params: { wallClock } }))
+        .flatMap((choice) => ('command' in choice ? [choice.command] : []))
+        .filter((command) => 'jumpMs' in command);
+    expect(await listJumps(false)).toEqual([]);
+    expect(await listJumps(true)).toContainEqual({ do: 'clock', node: 'n1', jumpMs: 1000 });
+  });
+
+  it('name a timeout as Settings does', async () => {
+    const session = await createSessionWithFaults();
+    const { words } = getAllChoices(session).find(({ act }) => act === 'params')!;
+    const key = String(words?.values?.['name']).replace(/^@/, '');
+    expect(session.algorithm.presentation.texts.en[key]).toBe('Election timeout');
+  });
+
   it('have unique action and choice IDs', async () => {
     expect(new Set(CLUSTER_ACTIONS.map(({ id }) => id)).size).toBe(CLUSTER_ACTIONS.length);
     const session = await createSessionWithFaults();

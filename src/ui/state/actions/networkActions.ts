@@ -256,7 +256,7 @@ const params: MenuAction<'network'> = {
             words: {
               key: 'act.params.times',
               values: {
-                name: spec.name,
+                name: `@${spec.help}.label`,
                 value: Array.isArray(value) ? value.join(' – ') : String(value),
               },
             },
@@ -284,15 +284,6 @@ export const NETWORK_LINK_ACTIONS: readonly MenuAction<'link'>[] = [
   createUnblockAction('link'),
   createSettingsDialogAction('link'),
 ];
-
-const hold: MenuAction<'network'> = {
-  id: 'hold',
-  of: 'network',
-  labelKey: 'act.hold',
-  pageAction: 'hold',
-  choices: ({ world }) =>
-    world.holding.length === 3 ? [] : createSingleMenuChoice({ do: 'hold' }),
-};
 
 const unhold: MenuAction<'network'> = {
   id: 'unhold',
@@ -323,7 +314,6 @@ const exportImage: MenuAction<'network'> = {
 
 export const NETWORK_ACTIONS: readonly MenuAction<'network'>[] = [
   heal,
-  hold,
   unhold,
   resetAllPositions,
   ...LINK_SETTINGS.map((setting) => createSettingAction(setting, 'network')),

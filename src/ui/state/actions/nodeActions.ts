@@ -123,21 +123,18 @@ export function getClockDriftChoices(
     });
 }
 
-/**
- * Returns the menu choices that make a node's clock jump. If the algorithm never reads the wall
- * clock, their labels say that a jump has no effect.
- */
+/** A jump has no effect unless the algorithm reads the wall clock, so only then is it offered. */
 function getClockJumpChoices(
   run: RunView,
   subject: NodeTarget,
   ms: number | null,
 ): readonly MenuActionChoice[] {
-  const idle = readsWallClock(run.algorithm, run.params) ? '' : '.idle';
+  if (!readsWallClock(run.algorithm, run.params)) return [];
   const spans = prependTypedNumberToDefaults([50, 1000], ms, [0.001, MAX_TIME_MS]);
   return [...spans, ...spans.map((value) => -value)].map((jumpMs): MenuActionChoice => ({
     id: `jump ${jumpMs}`,
     words: {
-      key: `act.clockJump.${jumpMs > 0 ? 'ahead' : 'back'}${idle}`,
+      key: `act.clockJump.${jumpMs > 0 ? 'ahead' : 'back'}`,
       values: { ms: Math.abs(jumpMs) },
     },
     command: { do: 'clock', node: getCommandTarget(run, subject), jumpMs },
