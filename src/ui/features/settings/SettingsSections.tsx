@@ -12,7 +12,7 @@ import { useApp } from '../../state/context/appContext';
 import { TextField } from '../../components/forms/TextField';
 import { ParamField } from './ParamField';
 import type { ParamDraft, ParamDrafts } from './paramFormValues';
-import { isSameParamValue, paramDraftToValue, paramValueToDraft } from './paramFormValues';
+import { countChangedParams, paramValueToDraft } from './paramFormValues';
 import { useParamFormatter } from './useParamFormatter';
 import type { RunSetupFormFields } from './runSetupFormFields';
 import { SettingsSelect } from './settingsParts';
@@ -59,17 +59,12 @@ interface ParamListProps extends ParamsSectionProps {
 
 /**
  * The collapsible list of advanced parameters. It expands automatically if one of them is invalid
- * or differs from its default.
+ * or has been changed.
  */
 function AdvancedParams(props: ParamListProps): ReactNode {
   const { t } = useTranslation();
   const { specs, drafts, problems } = props;
-  const changed = specs.filter((spec) => {
-    const draft = drafts[spec.name];
-    return (
-      draft !== undefined && !isSameParamValue(spec, paramDraftToValue(spec, draft), spec.default)
-    );
-  }).length;
+  const changed = countChangedParams(specs, drafts, useApp().session.scenario);
   const invalid = specs.filter(({ name }) => problems.has(name)).length;
   const [isOpen, setOpen] = useState(changed + invalid > 0);
   useEffect(() => {

@@ -7,6 +7,7 @@ import { validateScenario } from '../../../scenario/validation/validateScenario'
 import type { Scenario } from '../../../scenario/types';
 import { getVariantFormSpec } from '../../../scenario/variantFormSpecs';
 import {
+  countChangedParams,
   deselectRemovedNodes,
   paramValueToDraft,
   migrateParamDraftsToVariant,
@@ -161,4 +162,11 @@ it('deselects a node that has left the cluster', () => {
   expect(paramDraftsToValues(specs, deselectRemovedNodes(drafts, ['n1', 'n2']))).toEqual({
     x: ['n1'],
   });
+});
+
+it('does not count the menu’s opening parameters as changes', async () => {
+  const specs = (await loadAlgorithm('bully'))!.params;
+  const count = (params: Record<string, Json>): number =>
+    countChangedParams(specs, paramValuesToDrafts(specs, params), { algorithm: 'bully', params });
+  expect([count({}), count({ staggerPings: true }), count({ okWaitMs: 77 })]).toEqual([0, 0, 1]);
 });

@@ -5,6 +5,9 @@
 import type { Json, NodeId, ParamSpec } from '../../../engine/protocol';
 import { parseTypedNumber, parseTypedNumberList } from '../../../scenario/parsing/parseTypedNumber';
 import { mapValues } from '../../../lib/collections/mapValues';
+import { getOpeningSetup } from '../../../scenario/library/algorithmCatalog';
+import type { AlgorithmSetup } from '../../../scenario/library/algorithmEntries';
+import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 
 export type ParamValues = { readonly [name: string]: Json };
 
@@ -177,4 +180,19 @@ export function deselectRemovedNodes(drafts: ParamDrafts, ids: readonly NodeId[]
     ...draft,
     nodes: draft.nodes.filter((id) => ids.includes(id)),
   }));
+}
+
+/** Counts the values that are neither the default nor what the algorithm menu opens with. */
+export function countChangedParams(
+  specs: readonly ParamSpec[],
+  drafts: ParamDrafts,
+  setup: AlgorithmSetup,
+): number {
+  const { params = {} } = getOpeningSetup(getEntryOf(setup));
+  return specs.filter((spec) => {
+    const draft = drafts[spec.name];
+    if (draft === undefined) return false;
+    const usual = [spec.default, params[spec.name] ?? spec.default];
+    return !usual.some((value) => isSameParamValue(spec, paramDraftToValue(spec, draft), value));
+  }).length;
 }
