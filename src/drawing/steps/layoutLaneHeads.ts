@@ -26,12 +26,14 @@ const NAMED_LANE_INTERVAL = 10;
 
 const measure = (text: string): number => estimateTextWidth(text, MIN_FONT_PX, true);
 
-/** Keeps the end of a name, where its number is. */
+/** Keeps the end of a name if its number is there, and otherwise its start. */
 function shorten(name: string, width: number): string {
-  let kept = name;
   if (measure(name) <= width) return name;
-  while (kept.length > 1 && measure(`…${kept}`) > width) kept = kept.slice(1);
-  return `…${kept}`;
+  const keep = (count: number): string =>
+    /\d$/.test(name) ? `…${name.slice(-count)}` : `${name.slice(0, count)}…`;
+  let count = name.length;
+  while (count > 1 && measure(keep(count)) > width) count--;
+  return keep(count);
 }
 
 /** The statuses are those after `events` events. */
