@@ -36,7 +36,7 @@ export class HomeworkEditorPage {
     this.panel = panel;
     this.pageHeader = conclave.page.locator('.title-row');
     this.error = panel.getByRole('alert');
-    this.title = panel.getByRole('textbox', { name: 'Title (shown to students)' });
+    this.title = panel.getByRole('textbox', { name: 'Homework title' });
     this.questionTitle = panel.getByRole('textbox', { name: 'Question title' });
     this.points = panel.getByRole('spinbutton', { name: 'Points' });
     this.hasVariants = panel.getByRole('checkbox', {

@@ -77,7 +77,7 @@ export const compareTexts = {
   'compare.running': 'Running… {{progress}}%',
   'compare.oneRun': 'Show one run',
   'compare.runsFailed': 'The comparison could not be repeated. {{why}}',
-  'compare.dots': '{{name}} in {{count}} runs, and the median',
+  'compare.dots': '{{name}}: each of {{count}} runs, and the median',
   'compare.median.outageMs': 'Median outage',
   'compare.median.electionMessages': 'Median messages',
   'compare.inRuns_one': '1 run',

@@ -211,7 +211,7 @@ function parseNumericNodeId(
 export function parseNodeId(value: unknown, report: ProblemReporter): string | undefined {
   if (isMeantAsNumber(value)) return parseNumericNodeId(value, report);
   const hint =
-    'Use a whole number, or start with a letter and use only letters, digits, hyphens and underscores, as in n1.';
+    'Use a whole number, or a name such as n1: a letter from A to Z, then those, digits, - or _.';
   if (typeof value !== 'string' || !NAME.test(value)) {
     return report(`${formatValueForErrorMessage(value)} is not a valid node ID.`, hint);
   }

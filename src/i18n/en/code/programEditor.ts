@@ -5,7 +5,6 @@ export const programEditorTexts = {
   'editor.keys':
     'Escape, then Tab: leave the editor · Ctrl+Enter: run · Ctrl+Shift+Enter: run tests',
   'editor.share.unapplied': 'This link does not contain the code in the editor.',
-  'editor.share.unappliedHint': 'It contains what the cluster is running.',
   'editor.share.apply': 'Run my code and update the link',
   'editor.run': 'Run',
   'editor.runTip': 'Run the program with the current nodes, seed and faults',

@@ -5,7 +5,7 @@ export const whatIfTexts = {
     'Each switch puts one deliberate bug into {{name}}. Most bugs show only when the right fault happens, so let Conclave find a counterexample. Or switch the bug on in this run and cause the fault yourself.',
   'whatIf.lessonIntro': 'For a guided tour:',
   'whatIf.lesson': 'Lesson: Why every rule matters',
-  'whatIf.none': '{{name}} has no switches.',
+  'whatIf.none': '{{name}} has no deliberate bugs to switch on.',
   'whatIf.others': 'Algorithms with switches:',
   'whatIf.moreOthers': 'More switches:',
   'whatIf.open': 'Open {{name}} and show its switches',

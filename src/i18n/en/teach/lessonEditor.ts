@@ -217,7 +217,6 @@ export const lessonEditorTexts = {
   'writing.groups': 'groups',
   'writing.nodes': 'nodes',
   'writing.allNodes': 'all',
-  'writing.studentTitle': 'Title (shown to students)',
   'writing.order.random': 'random',
   'writing.order.ascending': 'ascending',
   'writing.order.descending': 'descending',

@@ -43,7 +43,9 @@ export function NodeIdsForm(): ReactNode {
     if (plan.ok) closeAndRun(() => void openNodeIdsPlan(app, before, plan.value));
     else setProblem(plan.problems[0] ?? null);
   };
-  const hint = t(algorithm.highestIdWins ? 'ids.highestWins' : 'ids.order');
+  // A service's candidates form no circle.
+  const order = algorithm.presentation.store ? undefined : t('ids.order');
+  const hint = algorithm.highestIdWins ? t('ids.highestWins') : order;
   return (
     <form
       className="node-ids"

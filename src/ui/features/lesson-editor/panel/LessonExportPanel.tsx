@@ -5,7 +5,6 @@ import { useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../../lessons';
 import { hasVariants } from '../../../../lessons';
-import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { downloadText, toFileName } from '../../../lib/download';
 import { markOwnHomework } from '../../../state/stores/ownHomework';
 import { Button } from '../../../components/Button';
@@ -13,10 +12,9 @@ import { Checkbox } from '../../../components/forms/Checkbox';
 import { ExportButton } from '../../notices/ExportButton';
 import { useDraftCheck, useHandOutProblems } from '../drafts/checkDraft';
 import { DraftHomeworkActions } from './DraftHomeworkActions';
-import { LessonTextField } from '../scene-form/LessonTextField';
 import { ProblemList } from '../../../components/ProblemList';
 import { getQuestionNumber, sumPoints } from '../drafts/sceneGroupEdits';
-import { draftStore, updateDraftTitle } from '../drafts/draftStoreInstance';
+import { draftStore } from '../drafts/draftStoreInstance';
 import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
 import { buildLessonDocument } from '../drafts/buildLesson';
 import { LessonLinkSection } from '../scene-form/LessonLinkSection';
@@ -67,15 +65,6 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
         {t('writing.back')}
       </Button>
       <ProblemList problems={problems} />
-      {isHomework && (
-        <LessonTextField
-          singleLine
-          label={t('writing.studentTitle')}
-          value={draft.title}
-          maxLength={MAX_LABEL_CODE_POINTS}
-          onType={updateDraftTitle}
-        />
-      )}
       <div>
         <Checkbox
           label={t('writing.homeworkMode')}

@@ -30,7 +30,7 @@ export function UnappliedCodeWarning(): ReactNode {
   return (
     <div className="editor__warning">
       <p>
-        <strong>{t('editor.share.unapplied')}</strong> {t('editor.share.unappliedHint')}
+        <strong>{t('editor.share.unapplied')}</strong>
       </p>
       <Button
         variant="primary"
