@@ -106,6 +106,12 @@ test('an own exercise takes the answer, with a hint, and then plays', FULL, asyn
     await expect(answer.total).toHaveText('0');
   });
 
+  await test.step('the answers outlast a reload', async () => {
+    await page.reload();
+    await expect(attempt.box).toContainText('ELECTION messages: 3 (you answered 98)');
+    await expect(attempt.box).toContainText('Question 5 of 5');
+  });
+
   await attempt.enter(4);
   await expect(attempt.feedback).toContainText('Correct.');
   await conclave.expectPlaying(true);
@@ -239,3 +245,13 @@ test(
     await expect(page.getByRole('region', { name: 'Exercise' })).toHaveCount(0);
   },
 );
+
+test('the answers to a Textbook exercise outlast a reload', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const attempt = new ExerciseAttempt(conclave);
+  await conclave.open('#scenario=bully/tanenbaum');
+  await attempt.chooseNode('6');
+  await attempt.next.click();
+  await page.reload();
+  await expect(attempt.box).toContainText('Question 2 of 5');
+});

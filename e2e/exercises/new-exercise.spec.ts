@@ -148,6 +148,9 @@ test('an error is linked to its field, and nothing typed is lost', FULL, async (
   await page.keyboard.press('Escape');
   await form.open();
   await expect(form.ids).toHaveValue('P1-P3');
+  await page.reload();
+  await form.open();
+  await expect(form.ids).toHaveValue('P1-P3');
   await form.type(form.starters, '2');
   await form.start.click();
   await expect(conclave.clock).toContainText(/(?<![.\d])0 delays/);

@@ -38,6 +38,8 @@ type SessionKey =
   | 'assignment'
   | 'desk'
   | 'draft'
+  | 'exerciseAttempt'
+  | 'exerciseForm'
   | 'followedProgram'
   | 'leaving'
   | 'leavingSavedId'

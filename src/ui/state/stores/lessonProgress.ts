@@ -104,8 +104,8 @@ function isLessonProgress(value: unknown): value is LessonProgress {
     isCount(of) &&
     at <= of &&
     isRecordOf(tried, (right) => typeof right === 'boolean') &&
-    isRecordOf(responses, isResponse) &&
-    isRecordOf(misses, isResponse) &&
+    isSceneResponses(responses) &&
+    isSceneResponses(misses) &&
     Array.isArray(earlierResults)
   );
 }
@@ -120,7 +120,11 @@ function isResponse(response: unknown): boolean {
   return type === 'node' ? value === null || typeof value === 'string' : typeof value === 'number';
 }
 
-function isCount(value: unknown): value is number {
+export function isSceneResponses(value: unknown): value is SceneResponses {
+  return isRecordOf(value, isResponse);
+}
+
+export function isCount(value: unknown): value is number {
   return Number.isInteger(value) && Number(value) >= 0;
 }
 

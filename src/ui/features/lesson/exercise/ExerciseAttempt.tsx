@@ -1,9 +1,10 @@
 /** Asks for an exercise's answer part by part, with Practice's box, hint and feedback. After the last part, the run plays. */
 import { Check, RotateCcw, X } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useCallback, useLayoutEffect, useMemo, useRef } from 'react';
+import { useCallback, useEffect, useLayoutEffect, useMemo, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import type { Json } from '../../../../engine/protocol';
 import { lessonPlayerTexts } from '../../../../i18n/en/learn/lessonPlayer';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import type { QuestionResponse } from '../../../../lessons';
@@ -11,6 +12,7 @@ import { formatResponse, isCorrectResponse } from '../../../../lessons';
 import { describeMistake } from '../../../../lessons/exercises/describeMistake';
 import type { ExerciseQuestion } from '../../../../lessons/exercises/exerciseQuestions';
 import { loadExerciseQuestions } from '../../../../lessons/exercises/exerciseQuestions';
+import { sortKeysDeep } from '../../../../scenario/schema/canonicalKeyOrder';
 import type { Scenario } from '../../../../scenario/types';
 import { Button } from '../../../components/Button';
 import { useAsyncValue } from '../../../lib/useAsyncValue';
@@ -18,7 +20,7 @@ import { useApp } from '../../../state/context/appContext';
 import { AnswerFeedback, MissHint } from '../player/AnswerFeedback';
 import { AnswerForm, CheckAnswerButton } from '../player/AnswerForm';
 import type { Attempt } from './attemptStore';
-import { attemptStore, clearAttempt, saveAttempt } from './attemptStore';
+import { attemptStore, clearAttempt, clearAttemptWithMode, saveAttempt } from './attemptStore';
 import './exerciseAttempt.css';
 
 registerUiTranslations(lessonPlayerTexts);
@@ -29,10 +31,11 @@ interface Props {
 }
 
 export function ExerciseAttempt({ isSolved }: Props): ReactNode {
-  const { session } = useApp();
+  const { session, mode } = useApp();
   const { counting, ...uncounted } = session.toScenario();
   // Answers outlast a change of how messages are counted, and are checked again.
-  const key = JSON.stringify(uncounted);
+  // They also outlast a reload, which can reorder the scenario's keys.
+  const key = JSON.stringify(sortKeysDeep(uncounted as unknown as Json));
   const text = JSON.stringify({ ...uncounted, counting });
   const { algorithm } = session;
   const loaded = useAsyncValue(
@@ -43,8 +46,12 @@ export function ExerciseAttempt({ isSolved }: Props): ReactNode {
     true,
   );
   const saved = useStore(attemptStore);
+  const hasAnswers = saved?.key === key;
+  useEffect(() => {
+    if (hasAnswers) clearAttemptWithMode(mode);
+  }, [hasAnswers, mode]);
   if (loaded?.key !== key) return null;
-  const attempt = saved?.key === key ? saved : { key, at: 0, responses: {}, misses: {} };
+  const attempt = hasAnswers ? saved : { key, at: 0, responses: {}, misses: {} };
   return <Questions questions={loaded.questions} attempt={attempt} isSolved={isSolved} />;
 }
 
@@ -81,7 +88,7 @@ function Questions({ questions, attempt, isSolved }: QuestionsProps): ReactNode 
   const isLast = at === questions.length - 1;
   const save = (change: Partial<Attempt>): void => {
     followFocus();
-    saveAttempt(app, { ...attempt, at, ...change });
+    saveAttempt({ ...attempt, at, ...change });
   };
   const answer = (given: QuestionResponse): void => {
     if (miss === undefined && !isRight(question, given))

@@ -10,15 +10,10 @@ import { hasAnswer } from '../../../../session/exercises/exerciseAnswer';
 import { exerciseRequestStore } from '../../../state/stores/exerciseRequestStore';
 import type { ExerciseDraft } from './exerciseDraft';
 import { NODE_FIELDS, createDraft, createDraftFromValues, setDraftNodes } from './exerciseDraft';
+import type { StoredDrafts } from './storedDrafts';
+import { readStoredDrafts, storeDrafts } from './storedDrafts';
 
-interface DraftState {
-  readonly draft: ExerciseDraft;
-  /** True if the draft has changes that were not submitted. */
-  readonly isEdited: boolean;
-  /** The serialized values of the exercise that the draft was read from or submitted as. */
-  readonly source: string | null;
-  /** Unsubmitted changes that were replaced, which the user can restore. */
-  readonly replaced: ExerciseDraft | null;
+interface DraftState extends StoredDrafts {
   /** The exercise that the form edits. Submitting keeps what the form does not show of it. */
   readonly exercise: EditableExercise | null;
   /** True if the open run is an exercise that the form cannot show. */
@@ -30,9 +25,12 @@ export const draftStore = createStore<DraftState>(() => ({
   isEdited: false,
   source: null,
   replaced: null,
+  ...readStoredDrafts(),
   exercise: null,
   isRunUnsupported: false,
 }));
+
+draftStore.subscribe(storeDrafts);
 
 export function editDraft(draft: ExerciseDraft): void {
   draftStore.setState({ draft, isEdited: true });

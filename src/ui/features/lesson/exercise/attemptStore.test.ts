@@ -1,0 +1,40 @@
+/** Tests that the answers to an exercise survive a reload, and that bad storage does no harm. */
+import { expect, it } from 'vitest';
+import { writeSessionStorage } from '../../../lib/browserStorage';
+import { installFakeBrowser } from '../../../lib/testing/fakeBrowser';
+import type { Attempt } from './attemptStore';
+import { attemptStore, clearAttempt, readStoredAttempt, saveAttempt } from './attemptStore';
+
+const browser = installFakeBrowser();
+
+const attempt: Attempt = {
+  key: 'run',
+  at: 1,
+  responses: { 0: { type: 'node', value: null } },
+  misses: { 1: { type: 'number', value: 9 } },
+};
+
+it('stores the answers until they are cleared', () => {
+  saveAttempt(attempt);
+  expect(readStoredAttempt()).toEqual(attempt);
+  clearAttempt();
+  expect(readStoredAttempt()).toBeNull();
+});
+
+it.each([
+  '{"key":',
+  'null',
+  JSON.stringify({ ...attempt, at: -1 }),
+  JSON.stringify({ ...attempt, misses: null }),
+  JSON.stringify({ ...attempt, responses: { 0: { type: 'nodes', value: 1 } } }),
+])('ignores the damaged text %s', (text) => {
+  writeSessionStorage('exerciseAttempt', text);
+  expect(readStoredAttempt()).toBeNull();
+});
+
+it('keeps the answers in memory if storage is blocked', () => {
+  browser.blockStorage();
+  saveAttempt(attempt);
+  expect(attemptStore.getState()).toBe(attempt);
+  expect(readStoredAttempt()).toBeNull();
+});
