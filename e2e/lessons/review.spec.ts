@@ -2,7 +2,7 @@
 import { ConclavePage } from '../support/conclavePageObject';
 import { LearnPage } from '../support/learnPageObject';
 import { LessonPage } from '../support/lessonPageObject';
-import { expect, PAUSED, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 
 test.use(PAUSED);
 
@@ -71,4 +71,18 @@ test('two missed questions move to a fresh browser by link, and Review clears th
   } finally {
     await context.close();
   }
+});
+
+test('Review is offered after a miss in an unfinished lesson', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const [learn, lesson] = [new LearnPage(conclave), new LessonPage(conclave)];
+  const { title, wrong } = QUESTIONS[0]!;
+  await conclave.open('#learn=bully');
+  await lesson.goToScene(title);
+  await lesson.option(wrong).click();
+  await expect(lesson.verdict).toContainText('Incorrect.');
+  await lesson.exit.click();
+  await expect(learn.next).toHaveText('Continue');
+  await learn.activity('Start review').click();
+  await expect(lesson.title).toContainText(title);
 });

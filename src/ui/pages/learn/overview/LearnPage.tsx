@@ -27,6 +27,7 @@ import {
 } from '../../../state/catalog/syllabusProgress';
 import { useApp } from '../../../state/context/appContext';
 import type { Results } from '../../../state/review/questionResults';
+import { listMissedQuestions } from '../../../state/review/reviewPlan';
 import type { DialogId } from '../../../state/stores/globalUiStore';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { isCompleted } from '../../../state/stores/completedActivities';
@@ -49,9 +50,11 @@ export function LearnPage({ showsPractice }: { readonly showsPractice: boolean }
   useDocumentTitle(t(showsPractice ? 'button.practice' : 'page.learn'));
   if (showsPractice) return <PracticeTopics results={results} />;
   const next = findActivityToContinue();
-  const offersReview = topics.some(({ activities }) =>
-    activities.some((one) => one.questions.length > 0 && isCompleted(one)),
-  );
+  const offersReview =
+    listMissedQuestions(results).length > 0 ||
+    topics.some(({ activities }) =>
+      activities.some((one) => one.questions.length > 0 && isCompleted(one)),
+    );
   const isInLesson = next !== undefined && (findOpenScene(next) ?? 0) > 0;
   const isAtRisk = hasTemporaryStorage() || isWorkAtRisk('results');
   return (
