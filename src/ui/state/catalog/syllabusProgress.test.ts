@@ -3,6 +3,7 @@ import { afterAll, expect, it } from 'vitest';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
 import { formatShortLink, parseShortLink } from '../../../scenario/links/shortLinks';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
+import { markCompleted } from '../stores/completedActivities';
 import { markAsLatest } from '../stores/latestActivity';
 import { lessonProgressStore } from '../stores/lessonProgress';
 import { builtInLessons, practiceTopics } from './lessons.precomputed';
@@ -72,4 +73,15 @@ it('goes on from the latest activity, whatever was left unfinished before it', (
     markAsLatest(latest);
     expect(findActivityToContinue()).toMatchObject(latest);
   }
+});
+
+it('returns to a lesson that was left midway once its practice is complete', () => {
+  const { lesson, activities: own } = topics.find((topic) =>
+    topic.activities.some(({ kind, id }) => kind === 'practice' && id === 'raft-log'),
+  )!;
+  lessonProgressStore.setState({ places: [{ id: lesson.id, at: 17, of: 30 }] });
+  markAsLatest(own[1]!);
+  expect(findActivityToContinue()).toBe(own[1]);
+  markCompleted(own[1]!);
+  expect(findActivityToContinue()).toBe(own[0]);
 });

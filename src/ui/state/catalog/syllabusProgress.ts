@@ -47,7 +47,10 @@ export function findOpenScene({ kind, id }: Material): number | undefined {
   return places.find((place) => kind === 'lesson' && place.id === id && place.at < place.of)?.at;
 }
 
-/** Returns the latest activity if it is unfinished, or else what follows it. Undefined at the end of the course. */
+/**
+ * Returns the latest activity if it is unfinished, or else its topic's lesson if that was left midway,
+ * or else what follows the activity. Undefined at the end of the course.
+ */
 export function findActivityToContinue(): Activity | undefined {
   const activities = topics.flatMap((topic) => topic.activities);
   // Earlier versions stored only the order of the lessons.
@@ -56,6 +59,8 @@ export function findActivityToContinue(): Activity | undefined {
     .flatMap((one) => activities.filter(({ kind, id }) => kind === one?.kind && id === one.id))
     .at(-1);
   if (latest === undefined) return findLessonToContinue();
-  const isUnfinished = !isCompleted(latest) || (findOpenScene(latest) ?? 0) > 0;
-  return isUnfinished ? latest : listNextActivities(latest)[0];
+  if (!isCompleted(latest)) return latest;
+  const topic = topics.find((one) => one.activities.includes(latest))!;
+  const openLesson = topic.activities.find((one) => (findOpenScene(one) ?? 0) > 0);
+  return openLesson ?? listNextActivities(latest)[0];
 }
