@@ -173,6 +173,17 @@ test(
   },
 );
 
+test('keeps the givens in view beside a long explanation', FULL, async ({ page }) => {
+  await page.setViewportSize({ width: 1440, height: 900 });
+  const { conclave, givens, number, check, verdict } = new ExercisePage(page);
+  await page.goto('./#practice=raft-log&instance=380140');
+  await new LessonPage(conclave).goToScene('A write during a partition');
+  await number.fill('11');
+  await check.click();
+  await expect(verdict).toContainText('Correct answer: 11');
+  await expect(givens).toBeInViewport({ ratio: 1 });
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
