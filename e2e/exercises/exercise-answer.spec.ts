@@ -141,7 +141,7 @@ test(
     await expect(answer.region).toContainText('Server f gets no vote from another node');
     await expect(answer.votes).toContainText('Its last term is higher (7 > 3)');
     await expect(answer.region).toContainText('Can win at the start: a, c, d');
-    await expect(answer.logsBeforeElection).toBeChecked();
+    await expect(answer.logsAtStart).toBeChecked();
     await expect(answer.logRows.filter({ hasText: /^d/ })).toContainText('77');
     await expect(conclave.caption).not.toContainText('do not retry');
 

@@ -98,7 +98,7 @@ export class ExerciseAnswer {
   readonly nextRound: Locator;
   readonly previousRound: Locator;
   readonly logRows: Locator;
-  readonly logsBeforeElection: Locator;
+  readonly logsAtStart: Locator;
   readonly votes: Locator;
   /** What a screen reader is told about an embedded run. */
   readonly embeddedDescription: Locator;
@@ -116,7 +116,7 @@ export class ExerciseAnswer {
     this.nextRound = conclave.button('Next round');
     this.previousRound = conclave.button('Previous round');
     this.logRows = details.locator('.logs__grid tbody tr');
-    this.logsBeforeElection = details.getByRole('radio', { name: 'Before the election' });
+    this.logsAtStart = details.getByRole('radio', { name: 'At the start' });
     this.votes = details.locator('.votes');
     this.embeddedDescription = page.getByRole('region', { name: 'Text description of the run' });
     this.wholePage = page.locator('body');

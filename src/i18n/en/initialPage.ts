@@ -179,7 +179,7 @@ export const initialPageTexts = {
   'lesson.frame': 'Lesson',
   'writing.frame': 'Create a lesson',
 
-  'caption.startRounds': 'Press Next round to start the election.',
+  'caption.startRounds': 'Press Next round to start.',
   'caption.startPresented': 'Press Page Down to start.',
   'caption.start': 'Press Play to start the simulation.',
   'caption.region': 'Caption',

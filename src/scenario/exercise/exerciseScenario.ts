@@ -167,6 +167,13 @@ class FieldReader {
 const omitIfEmpty = (key: string, value: object): object =>
   Object.keys(value).length > 0 ? { [key]: value } : {};
 
+/** True if a live leader repairs the logs, so that the exercise needs no election. */
+export const hasLogRepair = (
+  fields: ExerciseDefinition['fields'],
+  leader: NodeId | undefined,
+  down: readonly NodeId[],
+): boolean => fields.includes('logs') && leader !== undefined && !down.includes(leader);
+
 /** Builds the scenario without validating it. The reader collects the problems. */
 function assembleScenario(
   values: ExerciseValues,
@@ -194,6 +201,7 @@ function assembleScenario(
     );
   if (
     needsStarters &&
+    !hasLogRepair(fields, leader, down) &&
     !twists.some(
       ({ kind, choice }) => kind === 'timeout' || ['restart', 'timeout'].includes(choice),
     ) &&

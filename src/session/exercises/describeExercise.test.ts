@@ -2,8 +2,9 @@
 import { expect, it } from 'vitest';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import { describeAnswerTime, describeElections } from './describeAnswer';
-import { describeExercise, describeRunArrivalOrder } from './describeExercise';
+import { describeExercise, describeRunArrivalOrder, listInitiators } from './describeExercise';
 import { computeExerciseAnswer } from './exerciseAnswer';
+import { formatDefaultQuestion } from './exerciseSource';
 import { explainIgnoredTimeouts } from './explainIgnoredTimeouts';
 import { runToEnd } from '../runToEnd';
 
@@ -88,6 +89,30 @@ it("states terms, votes and an initial leader's heartbeat", async () => {
     'Server 1 is the leader, and sends AppendEntries at time 0.',
   ]);
 });
+
+it.each([
+  ['raft', {}, [1], []],
+  ['raft', {}, [1, 2, 3], ['2', '3']],
+  ['paxos', { variant: 'multi' }, [1], []],
+  ['bully', {}, [1], ['1']],
+  ['ring', {}, [1], ['1']],
+])(
+  'states only an election that runs: %s %j, with leader 1 and timeouts at %j',
+  async (algorithm, params, node, initiators) => {
+    const run = await play({
+      algorithm,
+      params,
+      timing: 'textbook',
+      nodes: [1, 2, 3],
+      initial: { leader: 1 },
+      commands: [{ atMs: 0, do: 'timeout', node }],
+    });
+    expect(listInitiators(run)).toEqual(initiators);
+    const question = formatDefaultQuestion(run.scenario, run.algorithm);
+    for (const text of [describeExercise(run, algorithm)[1]!, question])
+      expect(text.includes('election'), text).toBe(initiators.length > 0);
+  },
+);
 
 const voting = {
   algorithm: 'chubby',

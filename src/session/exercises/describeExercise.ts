@@ -69,15 +69,20 @@ function listStartupMessages({ trace }: Pick<RunView, 'trace'>): readonly SentMe
   return messages.filter(({ sentBy }) => trace.kind(sentBy) === 'start');
 }
 
-/** Lists the nodes that are told to start, or that start by themselves, at time 0. */
+/** Lists the nodes that start at time 0, because they are told to or by themselves. */
 export function listStarters({
   world,
   trace,
   commands,
-}: Pick<RunView, 'world' | 'trace' | 'commands'>): readonly NodeId[] {
-  const starters = new Set(
-    commands.filter(isInitialTimeout).flatMap(({ outcome }) => outcome?.targets ?? []),
-  );
+  facts,
+  scenario,
+}: Pick<RunView, 'world' | 'trace' | 'commands' | 'facts' | 'scenario'>): readonly NodeId[] {
+  // In some algorithms, a leader ignores the timeout.
+  const obeys = (id: NodeId): boolean =>
+    id !== scenario.initial?.leader ||
+    facts.some((one) => one.fact === 'attempt' && one.node === id && trace.timeUs(one.event) === 0);
+  const told = commands.filter(isInitialTimeout).flatMap(({ outcome }) => outcome?.targets ?? []);
+  const starters = new Set(told.filter(obeys));
   for (const { from, index } of listStartupMessages({ trace }))
     if (trace.isElectionMessage(index)) starters.add(from);
   return world.ids.filter((id) => starters.has(id));

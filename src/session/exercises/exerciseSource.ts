@@ -1,10 +1,15 @@
 /** Finds the title of an exercise and, for a Textbook scenario, the work that it comes from. */
 import type { Algorithm, Citation } from '../../engine/protocol';
+import { msToUs } from '../../scenario/buildRunSpec';
+import { getTimeUnit } from '../../scenario/displayUnit';
 import { getEntryOf } from '../../scenario/library/algorithmEntries';
 import { getNamedVariant, listExerciseAlgorithms } from '../../scenario/exercise/definitions';
 import { findEquivalentLibraryEntry } from '../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../scenario/types';
-import { formatDefaultQuestion } from './exerciseTime';
+import { createSession } from '../createSession';
+import { DEFAULT_HEADLESS_UNTIL_MS } from '../runToEnd';
+
+const MAX_EVENTS = 10_000;
 
 export interface ExerciseSource {
   /** The algorithm's display name, with its variant if it has several. */
@@ -25,6 +30,25 @@ export function formatAlgorithmName(scenario: Scenario, algorithm: Algorithm): s
   return label === undefined ? name : `${name} (${label})`;
 }
 
+/** True if the run begins with a leader and ends without an election. */
+function isLeaderUnchallenged(scenario: Scenario, algorithm: Algorithm): boolean {
+  if (scenario.initial?.leader === undefined) return false;
+  const run = createSession(scenario, algorithm, undefined, () => []);
+  run.computeTo(msToUs(scenario.untilMs ?? DEFAULT_HEADLESS_UNTIL_MS), MAX_EVENTS);
+  const { trace, facts, ended } = run;
+  for (let index = 0; index < trace.sends; index++)
+    if (trace.isElectionMessage(index)) return false;
+  return ended !== null && facts.every(({ fact }) => fact !== 'attempt');
+}
+
+/** The question of an exercise that has none of its own. */
+export function formatDefaultQuestion(scenario: Scenario, algorithm: Algorithm): string {
+  if (isLeaderUnchallenged(scenario, algorithm))
+    return 'Which node, if any, is the leader at the end?';
+  const unit = getTimeUnit(scenario);
+  return `Which node wins, if any? How many messages and ${unit === 'ms' ? 'milliseconds' : unit} does the election take?`;
+}
+
 export async function findExerciseSource(
   scenario: Scenario,
   algorithm: Algorithm,
@@ -38,6 +62,7 @@ export async function findExerciseSource(
       entry?.title ??
       (/ (election|voting)$/i.test(name) ? name : `${name} election`),
     citation: entry?.citation ?? null,
-    prompt: entry?.watch.match(/[^.?]+\?$/)?.[0].trim() ?? formatDefaultQuestion(scenario),
+    prompt:
+      entry?.watch.match(/[^.?]+\?$/)?.[0].trim() ?? formatDefaultQuestion(scenario, algorithm),
   };
 }

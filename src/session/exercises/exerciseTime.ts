@@ -52,12 +52,6 @@ export function isUntimed(
   return !hasFixedDelay(network, from, to);
 }
 
-/** The question of an exercise that has none of its own. */
-export function formatDefaultQuestion(scenario: Scenario): string {
-  const unit = getTimeUnit(scenario);
-  return `Which node wins, if any? How many messages and ${unit === 'ms' ? 'milliseconds' : unit} does the election take?`;
-}
-
 /** An exercise in milliseconds has a stop time and the delay of each link. */
 export const isExercise = (scenario: Scenario): boolean =>
   scenario.branch === undefined &&

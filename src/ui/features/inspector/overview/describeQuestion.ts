@@ -6,8 +6,10 @@ import { hasLibraryDescription } from '../../../../scenario/library/scenarioLibr
 import type { Scenario } from '../../../../scenario/types';
 import { createSession } from '../../../../session/createSession';
 import { describeExercise } from '../../../../session/exercises/describeExercise';
-import { formatAlgorithmName } from '../../../../session/exercises/exerciseSource';
-import { formatDefaultQuestion } from '../../../../session/exercises/exerciseTime';
+import {
+  formatAlgorithmName,
+  formatDefaultQuestion,
+} from '../../../../session/exercises/exerciseSource';
 
 const MAX_EVENTS = 10_000;
 
@@ -29,5 +31,6 @@ export function describeQuestion(scenario: Scenario, algorithm: Algorithm): stri
   const run = createSession(scenario, algorithm, undefined, () => []);
   run.computeTo(Math.max(0, ...run.commands.map(({ us }) => us)), MAX_EVENTS);
   const givens = describeExercise(run, name, { hasFigure: true });
-  return (about ? [about, ...givens] : [...givens, formatDefaultQuestion(scenario)]).join(' ');
+  if (about) return [about, ...givens].join(' ');
+  return [...givens, formatDefaultQuestion(scenario, algorithm)].join(' ');
 }

@@ -64,6 +64,17 @@ it('offers Chang-Roberts first, which exam keys count', async () => {
   expect(setDraftAlgorithm({ ...ring, variant: 'list' }, 'bully').variant).toBeNull();
 });
 
+it.each([
+  ['raft', null, 'S1'],
+  ['paxos', 'multi', '1'],
+])('starts no election beside a live leader of %s', async (id, variant, leader) => {
+  const draft = { ...createDraft(id), variant, leader };
+  const { values } = resolveDraft(draft);
+  const built = buildExerciseScenario(values, (await loadAlgorithm(id)) as Algorithm);
+  expect(built.ok && (built.scenario.commands ?? [])).toEqual([]);
+  expect(resolveDraft({ ...draft, down: leader }).values.starters).toMatch(/^S?2$/);
+});
+
 describe('pasteRows', () => {
   const draft = setDraftIds(
     { ...createDraft('raft'), rows: [{ logs: ['1', '1', '1'], zxids: '', terms: '', votes: '' }] },

@@ -4,7 +4,7 @@ import { getRecommendedValues } from '../../../../scenario/exercise/conventions'
 import type { PerNodeExerciseField } from '../../../../scenario/exercise/definitionTypes';
 import { findExerciseDefinition } from '../../../../scenario/exercise/definitions';
 import type { ExerciseValues } from '../../../../scenario/exercise/exerciseScenario';
-import { parseNodeField } from '../../../../scenario/exercise/exerciseScenario';
+import { hasLogRepair, parseNodeField } from '../../../../scenario/exercise/exerciseScenario';
 import { listNamesInEdges } from '../../../../scenario/exercise/parseEdges';
 import type { ExerciseNode } from '../../../../scenario/exercise/parseIds';
 import { formatIds, orderNodes, parseIds } from '../../../../scenario/exercise/parseIds';
@@ -131,7 +131,8 @@ export function resolveDraft(draft: ExerciseDraft): ResolvedDraft {
   const chosen = readNodeField(draft, 'starters', nodes);
   const startsByTimeout = twists.some(({ choice }) => choice === definition.startingTimeout);
   const firstLive = nodes.find(({ id }) => !crashed.includes(id))?.id ?? '';
-  const starters = chosen ?? (startsByTimeout ? '' : firstLive);
+  const isRepair = hasLogRepair(fields, listNamedNodes(leader, nodes)[0], crashed);
+  const starters = chosen ?? (startsByTimeout || isRepair ? '' : firstLive);
   const readColumn = (field: PerNodeExerciseField) =>
     Object.fromEntries(nodes.map(({ id }, at) => [id, [rows[at]?.[field] ?? ''].flat().join(' ')]));
   const values: ExerciseValues = {
