@@ -222,13 +222,21 @@ export class RunRecorder {
     const keeper: Omit<SidePanels, 'list'> | undefined =
       replication ?? algorithm.presentation.panels;
     if (keeper === undefined) return;
+    // A commit travels in routine messages: an acknowledgment to the leader, and a heartbeat to a follower.
+    if (
+      replication &&
+      step.before &&
+      step.after &&
+      replication.read(step.before).commitIndex !== replication.read(step.after).commitIndex
+    )
+      this.trace.markNotable(step.event.number);
     const before = this.journalChanges.at(-1)?.journal ?? keeper.emptyJournal;
     const journal = keeper.record(before, step, () =>
       listCrowned(step.world, this.statuses.changes.at(-1) ?? NO_LEADER),
     );
     if (journal === before) return;
     this.journalChanges.push({ event: step.event.number, journal });
-    // A commit looks like any other acknowledgment, but answers a client.
+    // A client's answer can also wait for a disk write.
     if (replication) this.trace.markNotable(step.event.number);
   }
 

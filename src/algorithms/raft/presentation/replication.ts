@@ -41,9 +41,13 @@ function record(journal: RequestJournal, step: Step): RequestJournal {
 export const replication: ReplicationPresentation = {
   emptyJournal: { open: [], closed: emptyList() },
   record,
-  read: (state: RaftState) => ({
-    ...state,
-    term: state.stable.currentTerm,
-    getCommand: (index) => getEntry(state.stable.log, index)?.command,
+  read: ({ stable, commitIndex, machine, nextIndex, matchIndex, members }: RaftState) => ({
+    term: stable.currentTerm,
+    commitIndex,
+    machine,
+    nextIndex,
+    matchIndex,
+    members,
+    getCommand: (index) => getEntry(stable.log, index)?.command,
   }),
 };

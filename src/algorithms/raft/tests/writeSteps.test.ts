@@ -1,8 +1,10 @@
-/** Tests that the important steps follow a write from its append to its answer, and a repair to its overwrite. */
+/** Tests that the steps follow a write from its append to its answer, and a repair to its overwrite. */
 import { expect, it } from 'vitest';
 import { createTestSession } from '../../../drawing/testing/fixtures';
 import type { CommandAction } from '../../../engine/protocol';
+import { describeEvent } from '../../../narration/captions/stepCaptions';
 import { iterateNews } from '../../../narration/steps/news';
+import { listSteps } from '../../../narration/steps/stepList';
 import type { Session } from '../../../session/types';
 
 const put = (node: string, value: string): CommandAction => ({
@@ -44,4 +46,21 @@ it('tells how a stale leader’s write is overwritten', async () => {
   const follower = ['n3', 'n4'].find((id) => run.world.node(id).role === 'follower')!;
   act(run, { do: 'timeout', node: follower });
   expect(act(run, { do: 'heal' }, 300)).toEqual(['AE4.other', 'AER3.false', 'AE5.write x=1']);
+});
+
+/** The write is sent just before a heartbeat, whose replies can overtake the acknowledgments. */
+async function writeBeforeHeartbeat(): Promise<Session> {
+  const run = await startRun();
+  run.seekUs(149_900);
+  act(run, put('n1', '1'));
+  return run;
+}
+
+it('has a step for each node’s commit', async () => {
+  const run = await writeBeforeHeartbeat();
+  const committers = listSteps(run)
+    .flatMap(({ events }) => events)
+    .filter((event) => /^say\.(C1|AE7)\./.test(describeEvent(run, event).key))
+    .map((event) => run.step(event).node);
+  expect(new Set(committers)).toEqual(new Set(run.world.candidates));
 });
