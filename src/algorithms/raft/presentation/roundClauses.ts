@@ -18,6 +18,7 @@ export const roundClauses: NonNullable<Presentation['roundClauses']> = {
   AE6: 'round.appends',
   AER2: { text: 'round.isAcknowledged', isMinor: true },
   'AER2.rest': 'round.sendsMore',
+  'AER2.again': 'round.resends',
   'AER3.false': 'round.retries',
   C1: { text: 'round.commits', replacesEarlier: true },
 };
@@ -55,6 +56,8 @@ export const roundTexts = {
   'round.isAcknowledged_other': 'receive an acknowledgment from {{peers}}',
   'round.sendsMore_one': 'sends more entries to {{peers}}',
   'round.sendsMore_other': 'send more entries to {{peers}}',
+  'round.resends_one': 'resends {{entries}} to {{peers}}, whose acknowledgment had not arrived',
+  'round.resends_other': 'resend {{entries}} to {{peers}}, whose acknowledgment had not arrived',
   'round.retries_one': 'backs up and sends earlier entries to {{peers}}',
   'round.retries_other': 'back up and send earlier entries to {{peers}}',
   'round.commits_one': 'commits the entries that a majority has stored',

@@ -22,7 +22,7 @@ import {
   appendEntry,
   broadcastEntries,
   broadcastHeartbeat,
-  MAX_ENTRIES_PER_MESSAGE,
+  isLeftBehind,
   replicate,
   sendEntries,
 } from './replication';
@@ -123,8 +123,8 @@ function recordReply(s: RaftState, round: number, ctx: MessageCtx): void {
 /** The follower has acknowledged the leader's log up to index `stored`. */
 function onAppendAccepted(s: RaftState, stored: number, ctx: MessageCtx): void {
   const { from } = ctx;
-  const next = getNextIndex(s, from);
-  if (stored >= next) s.nextIndex = { ...s.nextIndex, [from]: stored + 1 };
+  const wasLeftBehind = isLeftBehind(s, from, stored);
+  if (stored >= getNextIndex(s, from)) s.nextIndex = { ...s.nextIndex, [from]: stored + 1 };
   if (isNewAcknowledgment(s, from, stored)) {
     s.matchIndex = { ...s.matchIndex, [from]: stored };
     // TimeoutNow is sent only once. If it is lost, the transfer fails.
@@ -135,8 +135,6 @@ function onAppendAccepted(s: RaftState, stored: number, ctx: MessageCtx): void {
   if (!isMissingEntries(s, from)) return;
   // The missing entries are already in flight, unless they did not fit in the last message or were
   // lost.
-  const wasLeftBehind =
-    stored >= next && getLastIndex(s.stable.log) >= next + MAX_ENTRIES_PER_MESSAGE;
   if (!wasLeftBehind && getOwnProperty(s.overdue, from) !== true) return;
   s.overdue = { ...s.overdue, [from]: false };
   sendEntries(s, from, ctx);

@@ -59,6 +59,12 @@ function broadcast(s: RaftState, maxEntries: number, ctx: Ctx): void {
   if (getOtherVoters(s, ctx).length === 0) renewLease(s, ctx); // A sole voter needs no acknowledgments.
 }
 
+/** True if the peer acknowledges, up to index `stored`, a message that had no room for all that it lacks. */
+export function isLeftBehind(s: RaftState, peer: NodeId, stored: number): boolean {
+  const next = getNextIndex(s, peer);
+  return stored >= next && getLastIndex(s.stable.log) >= next + MAX_ENTRIES_PER_MESSAGE;
+}
+
 /** Sends one server as many of its missing entries as fit in a message. */
 export function sendEntries(s: RaftState, to: NodeId, ctx: Ctx): void {
   ctx.send(to, buildAppendEntries(s, getNextIndex(s, to), MAX_ENTRIES_PER_MESSAGE, ctx));

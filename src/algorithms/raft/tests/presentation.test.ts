@@ -262,6 +262,7 @@ describe('captions', () => {
         commands: [put(1, 'n1'), put(500, 'n1')],
       },
       { v: 2, algorithm: 'raft', nodes: 2, initial: { leader: 'n1', logs: { n1: long } } },
+      { v: 2, algorithm: 'raft', nodes: 3, initial: { leader: 'n1', logs: { n1: long } } },
       { v: 2, algorithm: 'raft', nodes: 2, params: { electionTimeoutMs: 2500 } },
       ...RARE_SCENARIOS,
       ...OPTIONAL_FEATURE_SCENARIOS,

@@ -3,8 +3,11 @@ import { expect, it } from 'vitest';
 import { createTestSession } from '../../../drawing/testing/fixtures';
 import type { CommandAction } from '../../../engine/protocol';
 import { describeEvent } from '../../../narration/captions/stepCaptions';
+import { formatPhrase } from '../../../narration/phraseFormat';
 import { iterateNews } from '../../../narration/steps/news';
+import { describeRow, formatRow } from '../../../narration/steps/rowText';
 import { listSteps } from '../../../narration/steps/stepList';
+import { createTestTranslator } from '../../../narration/testing/testTranslator';
 import type { Session } from '../../../session/types';
 
 const put = (node: string, value: string): CommandAction => ({
@@ -63,4 +66,22 @@ it('has a step for each node’s commit', async () => {
     .filter((event) => /^say\.(C1|AE7)\./.test(describeEvent(run, event).key))
     .map((event) => run.step(event).node);
   expect(new Set(committers)).toEqual(new Set(run.world.candidates));
+});
+
+it('says that an unacknowledged entry is sent again', async () => {
+  const run = await writeBeforeHeartbeat();
+  const step = listSteps(run).find(({ first }) => describeEvent(run, first).key.includes('AER2'))!;
+  const translate = createTestTranslator(run.algorithm.presentation.texts.en);
+  expect(formatRow(describeRow(run, step))).toBe('n1 resends x=1');
+  expect(formatPhrase(describeEvent(run, step.first), translate)).toBe(
+    `${run.step(step.first).from} has not yet acknowledged x=1, so n1 sends another copy.`,
+  );
+});
+
+it('says that the next batch of a long log is new', async () => {
+  const logs = { n1: Array.from({ length: 70 }, () => 1) };
+  const run = await createTestSession({ nodes: 3, initial: { leader: 'n1', logs } });
+  run.seekUs(200_000);
+  const keys = listSteps(run).map(({ first }) => describeEvent(run, first).key);
+  expect(keys).toContain('say.AER2.rest');
 });

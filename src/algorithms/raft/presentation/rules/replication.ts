@@ -3,7 +3,8 @@ import type { RuleConditionValues } from '../../../../engine/protocol';
 import { getOwnProperty } from '../../../../lib/collections/getOwnProperty';
 import { getMajoritySize } from '../../../shared/quorum';
 import { getEntry, getLastIndex } from '../../protocol/log';
-import { getMatchIndex, isNewAcknowledgment } from '../../protocol/progress';
+import { getMatchIndex, getNextIndex, isNewAcknowledgment } from '../../protocol/progress';
+import { isLeftBehind } from '../../protocol/replication';
 import type { RaftState } from '../../protocol/types';
 import type { Rules, RuleStep } from './types';
 
@@ -156,12 +157,19 @@ const followerRules = {
 
 const onReply = { group: 'On AppendEntriesReply', source: 'Raft §5.3' };
 
-function describeAcknowledgment({ step, before, message }: RuleStep): RuleConditionValues {
+function describeAcknowledgment({ step, before, after, message }: RuleStep): RuleConditionValues {
+  const [from, stored] = [step.from ?? '', Number(message['matchIndex'])];
   // A reply to an earlier heartbeat can carry a lower index than the leader already knows.
-  const index = Math.max(Number(message['matchIndex']), getMatchIndex(before, step.from ?? ''));
-  const sendsMore = step.effects.some((effect) => effect.do === 'send');
-  const isNews = isNewAcknowledgment(before, step.from ?? '', index);
-  return { index, what: sendsMore ? 'rest' : isNews ? 'news' : 'nothing' };
+  const index = Math.max(stored, getMatchIndex(before, from));
+  if (!step.effects.some((effect) => effect.do === 'send'))
+    return { index, what: isNewAcknowledgment(before, from, index) ? 'news' : 'nothing' };
+  if (isLeftBehind(before, from, stored)) return { index, what: 'rest' };
+  const next = getNextIndex(after, from);
+  const isLast = next === getLastIndex(after.stable.log);
+  const entries = isLast
+    ? (formatWrite(after, next) ?? `entry ${next}`)
+    : `the entries after index ${next - 1}`;
+  return { what: 'again', entries };
 }
 
 function describeRejection({ step, before, after }: RuleStep): RuleConditionValues {
@@ -199,10 +207,16 @@ const replyRules = {
       '  if the follower was already behind at the last heartbeat: resend the missing entries',
     ],
     priority: -1,
-    row: { rest: 'send[s|] more entries', other: 'get[s|] <an acknowledgment|acknowledgments>' },
+    row: {
+      rest: 'send[s|] more entries',
+      again: 'resend[s|] <{{entries}}|entries>',
+      other: 'get[s|] <an acknowledgment|acknowledgments>',
+    },
     caption: {
       by: 'what',
       rest: '{{from, Node}} has acknowledged the entries up to index {{index}}, so {{node, node}} sends the ones that follow.',
+      again:
+        '{{from, Node}} has not yet acknowledged {{entries}}, so {{node, node}} sends another copy.',
       news: "{{from, Node}} has acknowledged {{node, node}}'s entries up to index {{index}}.",
       nothing: '{{node, Node}} receives an acknowledgment from its follower {{from, node}}.',
     },

@@ -220,6 +220,10 @@ const logChecks = createStepPhraseChecks<RaftState>({
   'AER2.rest AER2.news': (at, { index }) =>
     hasStored(at, at.from, index) && Number(index) >= (at.after.matchIndex[at.from] ?? 0),
   'AER2.nothing': ({ message }) => message['success'] === true,
+  'AER2.again': ({ before, after, from, sendsTo }) =>
+    before.overdue[from] === true &&
+    (after.matchIndex[from] ?? 0) < after.stable.log.length &&
+    sendsTo(from, 'AppendEntries'),
   'AER2.rest AER3.false': ({ countRecipients }) => countRecipients('AppendEntries') > 0,
   'AER3.true': ({ message }) => message['type'] === 'AppendEntriesReply',
   'AER3.false': ({ sendsTo, from }, { next }) =>
