@@ -87,13 +87,14 @@ function describeCandidate({ stable: { log } }: RaftState, term: number, ctx: Ct
 
 export function onRequestVote(s: RaftState, m: RequestVote, ctx: MessageCtx): void {
   if (shouldIgnoreVoteRequest(s, m, m.transfer === true, ctx)) return;
+  const { currentTerm } = s.stable;
+  if (ctx.when('RV1', m.term < currentTerm, { asked: m.term, currentTerm }))
+    return ctx.reply({ type: 'RequestVoteReply', term: currentTerm, granted: false });
   // This depends on the role, which adopting the term changes.
   const resetsOnNewTerm = doesHigherTermResetTimer(s, ctx.params);
   const termIsNew = adoptHigherTerm(s, m.term, null, ctx);
-  const { currentTerm, votedFor } = s.stable;
-  if (ctx.when('RV1', m.term < currentTerm, { asked: m.term, currentTerm }))
-    return ctx.reply({ type: 'RequestVoteReply', term: currentTerm, granted: false });
 
+  const { votedFor } = s.stable;
   const hasVotedForOther = votedFor !== null && votedFor !== m.candidate;
   const granted =
     !ctx.when('RV3', hasVotedForOther, { votedFor }) && !isCandidateLogStale('RV2', s, m, ctx);
@@ -104,7 +105,7 @@ export function onRequestVote(s: RaftState, m: RequestVote, ctx: MessageCtx): vo
     if (!isAlreadyReset) resetElectionTimer(s, ctx);
   }
   if (termIsNew || s.stable.votedFor !== votedFor) ctx.persist();
-  ctx.reply({ type: 'RequestVoteReply', term: currentTerm, granted });
+  ctx.reply({ type: 'RequestVoteReply', term: s.stable.currentTerm, granted });
 }
 
 export function onRequestVoteReply(s: RaftState, m: RequestVoteReply, ctx: MessageCtx): void {

@@ -18,8 +18,8 @@ import type {
 
 export function onAppendEntries(s: RaftState, received: AppendEntries, ctx: MessageCtx): void {
   const m = trimToSnapshot(s, received);
-  const termIsNew = adoptHigherTerm(s, m.term, m.leader, ctx);
   if (isFromStaleLeader(s, m, ctx)) return reject(s, m, null, ctx);
+  const termIsNew = adoptHigherTerm(s, m.term, m.leader, ctx);
   if (!followLeader(s, m.leader, termIsNew, ctx)) return;
 
   const { currentTerm: term, log } = s.stable;
@@ -43,9 +43,10 @@ export function onAppendEntries(s: RaftState, received: AppendEntries, ctx: Mess
 }
 
 export function onInstallSnapshot(s: RaftState, m: InstallSnapshot, ctx: MessageCtx): void {
+  const isStale = isFromStaleLeader(s, m, ctx);
   const termIsNew = adoptHigherTerm(s, m.term, m.leader, ctx);
   const answer = { type: 'AppendEntriesReply', term: s.stable.currentTerm, hint: null } as const;
-  if (isFromStaleLeader(s, m, ctx)) return ctx.reply({ ...answer, success: false, matchIndex: 0 });
+  if (isStale) return ctx.reply({ ...answer, success: false, matchIndex: 0 });
   if (!followLeader(s, m.leader, termIsNew, ctx)) return;
 
   const { lastIndex: index } = m;

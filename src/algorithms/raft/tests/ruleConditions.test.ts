@@ -40,7 +40,7 @@ describe('rule conditions during an election', () => {
   it('show a higher term and no earlier vote for a first vote', () => {
     const step = findDelivery(driver, 'RequestVote', 'n1', 'n3');
     expect(formatConditions(step, 'T1')).toEqual(['+ message.term > currentTerm | 1 > 0']);
-    expect(formatConditions(step, 'RV1')).toEqual(['- message.term < currentTerm | 1 = 1']);
+    expect(formatConditions(step, 'RV1')).toEqual(['- message.term < currentTerm | 1 > 0']);
     expect(formatConditions(step, 'RV3')).toEqual(['- votedFor is another server | none']);
     expect(formatConditions(step, 'RV2')).toEqual([`- ${STALE_LOG_CONDITION} | (0, 0) = (0, 0)`]);
     expect(formatConditions(step, 'RV4')).toEqual([]);

@@ -112,7 +112,7 @@ it('explains a vote with the conditions that the voter tested', async () => {
   expect(vote.options[vote.answer]).toBe(`Grants its vote to ${timeout.node}`);
   expect(listConditions(run, vote).map(({ holds, value }) => [holds, value])).toEqual([
     [true, '1 > 0'],
-    [false, '1 = 1'],
+    [false, '1 > 0'],
     [false, ''],
     [false, '(0, 0) = (0, 0)'],
   ]);

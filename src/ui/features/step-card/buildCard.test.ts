@@ -146,10 +146,11 @@ it('maps only rules that exist, each to one plain rule', () => {
 });
 
 describe('the rule', () => {
-  async function explainFirst(rule: string, document: object): Promise<Card> {
+  async function explainFirst(rule: string, document: object, type?: string): Promise<Card> {
     const run = await openScenarioDocument({ nodes: 5, seed: '1', ...document });
     while (run.stepForward() && run.playhead.event < 2000) {
       const event = run.playhead.event - 1;
+      if (type !== undefined && run.step(event).message?.type !== type) continue;
       if (listAppliedRuleIds(run.step(event)).includes(rule)) return buildCard(run, event);
     }
     throw new Error(`${rule} never applies`);
@@ -164,6 +165,25 @@ describe('the rule', () => {
       text: 'Did it have a majority?',
       value: '3 of 5',
       holds: true,
+    });
+  });
+
+  it('compares a leader’s term with the term before the message', async () => {
+    const commands = [
+      { atMs: 10, do: 'crash', node: ['n1', 'n5'] },
+      { atMs: 1000, do: 'restart', node: 'n1' },
+    ];
+    const initial = { leader: 'n5' };
+    const { changes, questions } = await explainFirst(
+      'T1',
+      { algorithm: 'raft', initial, commands },
+      'AppendEntries',
+    );
+    expect(changes).toContainEqual({ what: 'badge', name: 'term', before: '1', after: '2' });
+    expect(questions[0]).toEqual({
+      text: 'Was the sender’s term lower?',
+      value: '2 > 1',
+      holds: false,
     });
   });
 
