@@ -222,6 +222,7 @@ const raft: readonly Decision<RaftState, RaftParams>[] = [
   {
     on: 'AppendEntriesReply',
     conditions: {
+      AER1: 'Did the reply come too late?',
       AER2: 'Did the follower accept?',
       C1: ['Did a majority store an uncommitted entry?', 'Was that entry from its own term?'],
     },

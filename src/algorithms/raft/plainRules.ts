@@ -52,8 +52,8 @@ export const plainRules: PlainRules<RaftParams> = {
           ids: ['AE5', 'AE6'],
         },
         {
-          text: '**On AppendEntriesReply:** on success, raise the follower’s matchIndex and nextIndex. On a rejection, lower nextIndex and retry.',
-          ids: ['AER2', 'AER3'],
+          text: '**On AppendEntriesReply, as the leader:** on success, raise the follower’s matchIndex and nextIndex. On a rejection, lower nextIndex and retry.',
+          ids: ['AER1', 'AER2', 'AER3'],
         },
         {
           text: '**Commit rule:** once a majority stores an entry of your own term, commit it and all before it. Apply them, and answer clients.',

@@ -187,6 +187,19 @@ describe('the rule', () => {
     });
   });
 
+  it('is in plain words for a reply to a former leader', async () => {
+    const commands = [{ atMs: 1, do: 'timeout', node: 'n1' }];
+    const card = await explainFirst('AER1', {
+      algorithm: 'raft',
+      initial: { leader: 'n5' },
+      commands,
+    });
+    expect(nameRule(card)).toBe(11);
+    expect(card.questions).toEqual([
+      { text: 'Did the reply come too late?', value: '', holds: true },
+    ]);
+  });
+
   it('traces a timeout to its setting, past the wait for simultaneous messages', async () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'n5' }];
     const { us, cause } = await explainFirst('WN1', {
