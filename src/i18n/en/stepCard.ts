@@ -27,8 +27,6 @@ export const stepCardTexts = {
   'card.byHand': 'Its timing was chosen manually.',
   'card.changed': 'Changed',
   'card.nothing': 'Nothing',
-  'card.only_one': 'The variable {{names}}',
-  'card.only_other': 'The variables {{names}}',
   'card.forever': 'forever',
   'card.toAllAndItself': 'to all, including itself',
   'card.none': 'none',

@@ -97,13 +97,8 @@ function MinorChanges({ variables, stoppedTimers }: Card['minor']): ReactNode {
         {formatName(name)}: <b>{t('card.timerStopped')}</b>
       </p>
     ));
-  return (
-    <p className="step-card__before">
-      {variables.length === 0
-        ? t('card.nothing')
-        : t('card.only', { names: formatNameList(variables), count: variables.length })}
-    </p>
-  );
+  if (variables.length === 0) return <p className="step-card__before">{t('card.nothing')}</p>;
+  return variables.map((change) => <Change key={change.name} {...change} />);
 }
 
 function Changes({

@@ -200,6 +200,12 @@ describe('the rule', () => {
     ]);
   });
 
+  it('comes with the changed entry of a map', async () => {
+    const { cause, minor } = await explainFirst('RVR2', { algorithm: 'raft' });
+    const name = `votes[${cause?.by === 'message' && cause.from}]`;
+    expect(minor.variables).toEqual([{ what: 'variable', name, before: null, after: 'true' }]);
+  });
+
   it('traces a timeout to its setting, past the wait for simultaneous messages', async () => {
     const commands = [{ atMs: 500, do: 'crash', node: 'n5' }];
     const { us, cause } = await explainFirst('WN1', {

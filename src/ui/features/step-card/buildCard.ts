@@ -48,7 +48,7 @@ export interface Card {
   readonly timers: readonly TimerChange[];
   /** Shown only if there are no `changes` and `timers`. */
   readonly minor: {
-    readonly variables: readonly string[];
+    readonly variables: readonly ValueChange[];
     readonly stoppedTimers: readonly string[];
   };
   /** The duration of the disk write that the event started, or 0. */

@@ -1,10 +1,17 @@
 /** Lists what an event changed at its node: the Overview's columns, the log, and the timers that it set. */
-import type { LayerState, Micros, NodeId, ServerLog, Step } from '../../../engine/protocol';
+import type {
+  LayerState,
+  Micros,
+  NodeId,
+  Presentation,
+  ServerLog,
+  Step,
+} from '../../../engine/protocol';
 import { groupBy } from '../../../lib/collections/groupBy';
 import { getRunHistory } from '../../../narration/runHistoryIndex';
 import type { RunView } from '../../../session/types';
 import { NO_VALUE_TEXT } from '../inspector/node/formatStateValue';
-import { diffVariables, getChangedVariables } from '../inspector/node/variableDiff';
+import { diffVariables } from '../inspector/node/variableDiff';
 import { chooseVariables } from '../inspector/overview/buildOverviewNodeTables';
 
 export interface ValueChange {
@@ -133,17 +140,38 @@ export function listTimerChanges(run: RunView, { effects }: Step): readonly Time
   );
 }
 
-/** Names the variables that changed, including those without a column in the Overview. */
+type Variables = ReturnType<Presentation['variables']>;
+
+/** A map with a value for each node would bury the one that changed. */
+function splitMaps(variables: Variables): Variables {
+  return variables.flatMap((one) => {
+    const { name, value, shown = value, durable } = one;
+    if (typeof shown !== 'object' || shown === null || Array.isArray(shown)) return one;
+    return Object.entries(shown).map(([key, inner]) => ({
+      name: `${name}[${key}]`,
+      value: inner,
+      durable,
+    }));
+  });
+}
+
+/** Lists the variables that changed, including those without a column in the Overview. */
 export function listChangedVariables(
   run: RunView,
   node: NodeId,
   { before, after }: Step,
-): readonly string[] {
+): readonly ValueChange[] {
   const { presentation } = run.algorithm;
   const { variables = presentation.variables } =
     presentation.kinds?.[run.world.node(node).kind] ?? {};
-  const diffs = after === null ? [] : diffVariables({ variables }, after, before);
-  return getChangedVariables(diffs).map(({ name }) => name);
+  const diffs =
+    after === null
+      ? []
+      : diffVariables({ variables: (state) => splitMaps(variables(state)) }, after, before);
+  const toLine = (text: string): string | null => toValue(text.replaceAll('\n', '; '));
+  return diffs.flatMap(({ name, was, value }) =>
+    was === null ? [] : { what: 'variable', name, before: toLine(was), after: toLine(value) },
+  );
 }
 
 export const listStoppedTimers = (run: RunView, { effects }: Step): readonly string[] => [
