@@ -146,6 +146,8 @@ function describeWin(
     return createPhraseWithTerm(run, 'alone', attempt, { node });
   if (run.algorithm.leadershipRule !== 'majority')
     return createPhraseWithTerm(run, 'accepted', attempt, countAgreement(run, node, events));
+  if (node === run.scenario.initial?.leader && run.trace.timeUs(events - 1) === 0)
+    return createNarrationPhrase('startsLed', { node });
   // This caption gives no follower count, because more nodes accept the leader while it is shown.
   const key = areAllNodesVoters(run) ? 'acceptedByMajority' : 'acceptedByVoters';
   return createPhraseWithTerm(run, key, attempt, { node });

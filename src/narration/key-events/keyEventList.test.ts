@@ -86,6 +86,12 @@ describe('key events', () => {
     );
   });
 
+  it('does not say that the initial leader was accepted', () => {
+    const scenario = createTestScenario(raft, { initial: { leader: 'n5' } });
+    const { all } = getKeyEvents(new RecordedRun(scenario, raft).runUntil(1e5));
+    expect(all.map(formatKeyEvent)).toEqual(['n5 is the initial leader.']);
+  });
+
   it('reports two leaders, and mentions the stale one when the new one is accepted', () => {
     let seen = 0;
     for (const seed of listSeeds(5)) {
