@@ -88,6 +88,19 @@ it('playback pauses at a comment that is on no milestone, and Page Down and Page
   expect(readCaption(app).text).toBe('An answer');
 });
 
+it('the step buttons stop at a comment on a routine event', async () => {
+  const comments = [{ when: 'delivered', type: 'PING', nth: 5, say: 'A ping' }];
+  const app = await open({
+    ...DEMO,
+    commands: [{ atMs: 5000, do: 'crash', node: 'n4' }],
+    comments,
+  });
+  const { storyForward, storyBack } = app.controls;
+  const forward = await readAfter(app, storyForward, 6);
+  expect(forward.slice(0, -1)).toContain('A ping');
+  expect(await readAfter(app, storyBack, 5)).toEqual(forward.slice(0, -1).toReversed());
+});
+
 it('a comment on an exercise’s round is that round’s caption', async () => {
   const { app } = await openTab('#scenario=bully/cs425');
   const [, second, third] = await readAfter(app, app.controls.storyForward, 3);

@@ -224,33 +224,38 @@ function createSearchControls(
         Math.max(event, getStartEvent(session)),
       );
   };
+  /** A comment is a stop in both directions, even at a routine event. */
+  const preferComment =
+    (findNext: (from: number) => number | null) =>
+    (from: number): number | null => {
+      const next = findNext(from);
+      return findCommentAfter(session, from, next ?? session.trace.length) ?? next;
+    };
+  const findStopBehind = (findPrevious: typeof findStepBehind): number => {
+    const { event } = session.playhead;
+    const comment = listShownComments(session).findLast(({ until }) => until < event);
+    return Math.max(findPrevious(session, event), comment?.until ?? 0);
+  };
   return {
     stepToRound,
     storyForward: () => {
       if (isEveryEvent()) pauseAndMove(() => void session.stepForward());
       else if (hasRounds(session)) stepByRound(1);
-      else search(createStepFinder(session), 'notice.noStep');
+      else search(preferComment(createStepFinder(session)), 'notice.noStep');
     },
     storyBack: () => {
       if (isEveryEvent()) pauseAndMove(() => void session.stepBack());
       else if (hasRounds(session)) stepByRound(-1);
-      else pauseAndMove(() => session.seekEvent(findStepBehind(session, session.playhead.event)));
+      else pauseAndMove(() => session.seekEvent(findStopBehind(findStepBehind)));
     },
     skipForward: () => {
       player.finishAnimation();
-      const findNext = (from: number): number | null => {
-        const milestone = findMilestoneAfter(session, from);
-        return findCommentAfter(session, from, milestone ?? session.trace.length) ?? milestone;
-      };
+      const findNext = preferComment((from) => findMilestoneAfter(session, from));
       search(findNext, 'notice.noMilestone', skipTo);
     },
     skipBack: () => {
       player.finishAnimation();
-      pauseAndMove(() => {
-        const { event } = session.playhead;
-        const comment = listShownComments(session).findLast(({ until }) => until < event);
-        skipTo(Math.max(findMilestoneBefore(session, event), comment?.until ?? 0));
-      });
+      pauseAndMove(() => skipTo(findStopBehind(findMilestoneBefore)));
     },
     seekToKeyEvent: (number) =>
       search(
