@@ -191,7 +191,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ...START,
     source: 'Scenario setup (parameter: initiators)',
     if: createRuleCondition('i is not an initiator', ({ initiators }) =>
-      formatPseudocodeValue(initiators),
+      initiators === 'all' ? 'all nodes start' : 'only the third-highest node starts',
     ),
     lines: ['at the first start, if i is not an initiator: only start pingWait'],
     row: 'start[s|] and wait[s|]',

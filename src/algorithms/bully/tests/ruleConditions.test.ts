@@ -74,3 +74,11 @@ it('shows that no node is higher when the highest node restarts', () => {
   const step = driver.steps.find(({ event }) => event.kind === 'restart');
   expect(formatConditions(step, 'ST1')).toEqual(['+ i has the highest ID | none']);
 });
+
+it('says who the initiator is when a node only waits', () => {
+  const { steps } = new TestClusterDriver(algorithm, { nodes: 5, params: { initiators: 'third' } });
+  const start = steps.find((step) => didStepApplyRule(step, 'ST4'));
+  expect(formatConditions(start, 'ST4')).toEqual([
+    '+ i is not an initiator | only the third-highest node starts',
+  ]);
+});
