@@ -233,7 +233,7 @@ test(
     await conclave.goToPage('Simulate');
     await conclave.expectLeader(leader);
     await new LearnPage(conclave).open();
-    await search.run('crash leader', /^Crash the leader/);
+    await search.run('crash leader', /^Crash the leader \(/);
     await conclave.expectCrashed(leader);
 
     await search.run('compare all five', /^Compare all five/);
