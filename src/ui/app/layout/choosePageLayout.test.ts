@@ -60,6 +60,10 @@ it.each<[Given, string]>([
     'present-text present-text present-text present-text present-text',
   ],
   [
+    { ...SLIDE, activity: 'comparison', scene: { kind: 'text-slide' } },
+    'present-text present-text present-text present-text present-text',
+  ],
+  [
     { ...SLIDE, panel: 'steps', scene: { kind: 'text-slide' } },
     'present-phone present-phone present-steps present-steps present-steps',
   ],

@@ -82,6 +82,8 @@ function chooseGrid(state: PageState): Grid {
   const { activity, panel, scene, size } = state;
   const [isPhone, isShort] = [size.width === 'phone', size.height === 'short'];
   if (activity === 'error') return 'run';
+  // The previous scene's comparison stays open until this scene's run has loaded.
+  if (activity === 'comparison' && scene?.kind === 'text-slide') return 'present-text';
   if (activity !== 'run' && activity !== 'lesson' && activity !== 'explore') return activity;
   if (state.isPresenting) return choosePresentationGrid(state);
   if (activity === 'lesson') {
