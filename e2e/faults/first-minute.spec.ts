@@ -107,7 +107,7 @@ for (const { input, screen } of INPUTS) {
   test.describe(`by ${input}`, () => {
     test.use(screen);
 
-    test('the README’s failover can be stepped through', FULL, async ({ page }) => {
+    test('the tutorial’s failover can be stepped through', FULL, async ({ page }) => {
       const conclave = await openRun(page);
       const steps = new StepsPage(conclave);
       const press = (control: Locator, key: string): Promise<void> =>

@@ -7,10 +7,12 @@ import { WhatIfPage } from '../support/counterexamplePageObject';
 import { GradingPage } from '../support/gradingPageObject';
 import { HomeworkEditorPage } from '../support/homeworkEditorPageObject';
 import { LessonEditorPage } from '../support/lessonEditorPageObject';
+import { PresentationPage } from '../support/presentationPageObject';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { expect, test } from '../support/playwrightFixtures';
 import { openPageInClusterState, emulateTheme } from './picture';
 import { runClock, stopClock } from '../support/pageClock';
+import { createShareLink } from '../support/runMomentShareLinks';
 import { encodeGif } from './encodeGif';
 
 const FOLDER = 'docs/images';
@@ -79,7 +81,6 @@ test('partition', async ({ page }) => {
   await openPageInClusterState(page, 'raft', 'two-leaders', 5);
   const conclave = new ConclavePage(page);
   const stale = conclave.stage.getByRole('button', { name: /claims leadership/ });
-  await saveAnnotated(page, 'simulate', []);
   await saveAnnotated(page, 'partition', [stale, conclave.leaders, conclave.button('Heal').last()]);
 });
 
@@ -92,7 +93,38 @@ test('share', async ({ page }) => {
   await saveAnnotated(page, 'share', buttons);
 });
 
+async function openDemo(conclave: ConclavePage, page: Page): Promise<void> {
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await conclave.open(
+    await createShareLink(JSON.parse(readFileSync('examples/demo.json', 'utf8'))),
+  );
+}
+
+async function stepToCaption({ caption, page }: ConclavePage, text: string): Promise<void> {
+  while (!(await caption.innerText()).includes(text)) {
+    await page.keyboard.press('ArrowRight');
+    await page.waitForTimeout(1500);
+  }
+}
+
 const SCREENS: Record<string, (conclave: ConclavePage, page: Page) => Promise<unknown>> = {
+  async demo(conclave, page) {
+    // In full screen, the picture would have the size of the headless screen.
+    await page.addInitScript(() => (Element.prototype.requestFullscreen = async () => undefined));
+    await openDemo(conclave, page);
+    await new PresentationPage(conclave).enter();
+    await stepToCaption(conclave, 'two leaders');
+  },
+  async steps(conclave, page) {
+    await openDemo(conclave, page);
+    await conclave.openPanel('Steps');
+    await stepToCaption(conclave, 'no OK');
+  },
+  async link(conclave, page) {
+    await openDemo(conclave, page);
+    await stepToCaption(conclave, 'so it leads');
+    await conclave.button('Share').click();
+  },
   learn: (_, page) => page.goto('/#learn'),
   teach: (_, page) => page.goto('/#teach'),
   async exercise(conclave, page) {
