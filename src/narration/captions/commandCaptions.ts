@@ -236,28 +236,20 @@ function describeRestart(
   const history = getRunHistory(run);
   const wiped = targets.some((id) => history.node(id).wiped.after(summary.event));
   const [node] = targets;
-  if (claimant === undefined || node === undefined || targets.length > 1) {
-    const sentence = createPhraseForNodes(wiped ? 'restartWiped' : 'restart', targets);
-    return createKeyEventDescription('restart', targets, sentence);
-  }
+  const faultPhrase = createPhraseForNodes(wiped ? 'restartWiped' : 'restart', targets);
+  if (claimant === undefined || node === undefined || targets.length > 1)
+    return createKeyEventDescription('restart', targets, faultPhrase);
   const other = summary.after.find((claim) => claim.node !== node);
   if (other === undefined) {
     const key = wiped ? 'restartWipedLeads' : 'restartLeads';
     const sentence = createPhraseWithTerm(run, key, claimant.attempt, { node });
-    return createKeyEventDescription(
-      'restart',
-      targets,
-      sentence,
-      KEY_EVENT_KINDS.accepted.priority,
-    );
+    const { priority } = KEY_EVENT_KINDS.accepted;
+    return { ...createKeyEventDescription('restart', targets, sentence, priority), faultPhrase };
   }
-  const sentence = describeLeaderConflict(run, summary.until, 'restarts');
-  return createKeyEventDescription(
-    'restart',
-    [node, other.node],
-    sentence ?? createNarrationPhrase('restart', { node }),
-    KEY_EVENT_KINDS.twoLeaders.priority,
-  );
+  const sentence = describeLeaderConflict(run, summary.until, 'restarts') ?? faultPhrase;
+  const { priority } = KEY_EVENT_KINDS.twoLeaders;
+  const nodes = [node, other.node];
+  return { ...createKeyEventDescription('restart', nodes, sentence, priority), faultPhrase };
 }
 
 function describePause(

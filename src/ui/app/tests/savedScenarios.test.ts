@@ -7,6 +7,8 @@ import { applyCommands } from '../../features/fault-editor/editFaults';
 import { drawSavedScenario } from '../../features/my-scenarios/drawSavedScenario';
 import { openSavedScenario, SCENARIO_ACTIONS } from '../../features/my-scenarios/scenarioActions';
 import { setPresenting } from '../../features/present/presentationGuide';
+import { getPresentedCaption } from '../../features/present/presentedRun';
+import { createNarrationPhrase } from '../../../narration/phraseFormat';
 import { hasWorkAtRisk } from '../../lib/unsavedWork';
 import { getPageAction } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
@@ -141,6 +143,19 @@ describe('saving', () => {
     setPresenting(false);
     await settle();
     expect(listSaved()).toEqual({ Demo: FAULTS });
+  });
+
+  it('presents a restart without telling that the node takes over', async () => {
+    const commands = [DEMO.commands![0]!, { atMs: 1500, do: 'restart', node: '99' } as const];
+    const { app } = await openTab(await createRunLink({ ...DEMO, commands }));
+    setPresenting(true);
+    app.controls.pause();
+    app.session.seekUs(2_000_000);
+    app.session.seekEvent(app.session.commands[1]!.outcome!.event + 1);
+    expect(getPresentedCaption(app)?.phrase).toEqual(
+      createNarrationPhrase('restart', { node: '99' }),
+    );
+    setPresenting(false);
   });
 
   it('is not changed by Undo or Redo in Present', async () => {
