@@ -14,6 +14,8 @@ export const scenarioEditTexts = {
     '{{count}} fault named a removed node, and now names another. Check it in Steps.',
   'ids.movedCommands_other':
     '{{count}} faults named removed nodes, and now name others. Check them in Steps.',
+  'ids.staleComments_one': '{{count}} comment mentions a former ID. Check it in Steps.',
+  'ids.staleComments_other': '{{count}} comments mention former IDs. Check them in Steps.',
   'ids.lostStart': 'The initial state and the settings for individual nodes were not carried over.',
   'ids.refused':
     'The nodes were not changed, because a fault would not fit. Change or remove it in Steps. {{problem}} {{hint}}',

@@ -22,7 +22,7 @@ export async function openNodeIdsPlan(
   before: Scenario,
   plan: NodeIdsPlan,
 ): Promise<void> {
-  const { scenario, losesSetup, lostCommands, movedCommands } = plan;
+  const { scenario, losesSetup, lostCommands, movedCommands, staleComments } = plan;
   const app = await origin.runAccess.openScenario(scenario, 'firstLeader', { cause: 'revise' });
   if (app === null) return;
   notifyScenarioTitleRemoved(before, scenario);
@@ -33,6 +33,7 @@ export async function openNodeIdsPlan(
   if (losesSetup) notify(scenario.commands ? 'ids.lostStart' : 'notice.reset.setup');
   else if (lostCommands > 0) notify('ids.lostCommands', lostCommands);
   if (movedCommands > 0) notify('ids.movedCommands', movedCommands);
+  if (staleComments > 0) notify('ids.staleComments', staleComments);
 }
 
 async function resizeOwnWork(app: App, before: Scenario, count: number): Promise<void> {

@@ -34,6 +34,30 @@ const FAULTS = {
 };
 
 describe('typed IDs', () => {
+  it('put added nodes into the largest group of a partition that lists every node', async () => {
+    const commands = [
+      { atMs: 100, do: 'partition', groups: [['1'], ['2', '3', '4']] },
+      { atMs: 200, do: 'partition', groups: [['1', '2', '3'], ['rest']] },
+      { atMs: 300, do: 'partition', groups: [['1', '2']] },
+    ];
+    const { scenario } = await planValid({ ...FAULTS, commands }, '1, 2, 3, 9, 21');
+    expect(scenario.commands).toMatchObject([
+      { groups: [['1'], ['2', '3', '9', '21']] },
+      commands[1],
+      commands[2],
+    ]);
+  });
+
+  it('count the comments that mention a former ID', async () => {
+    const comments = [{ say: 'Node 4’s turn.' }, { say: '3 waits 400 ms.' }];
+    const { scenario, algorithm } = await openScenarioDocument({ ...FAULTS, comments });
+    const nodes = [1, 2, 3, 9].map((priority) => ({ id: `${priority}`, priority }));
+    const request = { nodes, startsWithLeader: false, isOwnWork: true };
+    expect(planNodeIds(scenario, algorithm, request)).toMatchObject({
+      value: { staleComments: 1 },
+    });
+  });
+
   it('keep every variant an ordinary run, and the highest wins where the menu says so', async () => {
     const claims: string[] = [];
     for (const { name, algorithm: variant, base } of await loadAllAlgorithmVariants()) {

@@ -30,6 +30,8 @@ export interface NodeIdsPlan {
   readonly lostCommands: number;
   /** How many commands name other nodes instead of removed ones. */
   readonly movedCommands: number;
+  /** How many comments mention an ID that is gone. */
+  readonly staleComments: number;
 }
 
 const keepFirstNodes = (scenario: Scenario, count: number): Scenario =>
@@ -53,6 +55,27 @@ function moveCommands(scenario: Scenario, count: number): readonly Command[] {
   });
 }
 
+/** A partition that lists every node would cut the added ones off, so they join its largest group. */
+function addToPartitions(scenario: Scenario, added: readonly NodeId[]): Scenario {
+  const former = getCandidateIds(scenario.nodes).filter((id) => !added.includes(id));
+  const commands = scenario.commands?.map((command) => {
+    if (command.do !== 'partition') return command;
+    const listed = command.groups.flat();
+    if (listed.includes('rest') || !former.every((id) => listed.includes(id))) return command;
+    const largest = command.groups.reduce((a, b) => (b.length > a.length ? b : a));
+    const groups = command.groups.map((one) => (one === largest ? [...one, ...added] : one));
+    return { ...command, groups };
+  });
+  return { ...scenario, ...(commands && { commands }) };
+}
+
+function countStaleComments(before: Scenario, { nodes, comments = [] }: Scenario): number {
+  const kept = getCandidateIds(nodes);
+  const gone = getCandidateIds(before.nodes).filter((id) => !kept.includes(id));
+  return comments.filter(({ say }) => say.split(/[^\w-]+/).some((word) => gone.includes(word)))
+    .length;
+}
+
 /** Nodes are matched by position, so nodes are added and removed at the end. */
 function replaceNodes(
   scenario: Scenario,
@@ -60,7 +83,11 @@ function replaceNodes(
   nodes: readonly RankedNode[],
 ): Scenario {
   const ids = getCandidateIds(scenario.nodes);
-  const renamed = renameNodes(keepFirstNodes(scenario, nodes.length), nodes);
+  const added = nodes.slice(ids.length).map(({ id }) => id);
+  const renamed = addToPartitions(
+    renameNodes(keepFirstNodes(scenario, nodes.length), nodes),
+    added,
+  );
   // The order is now the user's.
   const { placement: _placement, ...params } = renamed.params ?? {};
   const placed = { ...renamed, ...(renamed.params && { params }) };
@@ -96,9 +123,10 @@ export function planNodeIds(
     const checked = validateScenario(scenario, algorithm, 'link');
     if (!checked.ok) return checked;
     const lostCommands = commands.length - (scenario.commands?.length ?? 0);
+    const staleComments = countStaleComments(before, scenario);
     return {
       ok: true,
-      value: { scenario: checked.value, losesSetup, lostCommands, movedCommands },
+      value: { scenario: checked.value, losesSetup, lostCommands, movedCommands, staleComments },
     };
   };
   if (timing === undefined) {
