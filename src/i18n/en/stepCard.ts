@@ -17,7 +17,7 @@ export const stepCardTexts = {
   'card.rejected': '(rejected)',
   'card.fromItself': 'from itself',
   'card.cause.write': 'A completed disk write',
-  'card.cause.hand': 'Your action',
+  'card.cause.hand': 'A user’s action',
   'card.cause.script': 'The scenario',
   'card.cause.run': 'The start of the run',
   'card.earlier.message': 'sent {{time}} earlier',
