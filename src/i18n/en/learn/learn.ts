@@ -13,7 +13,7 @@ export const learnTexts = {
   'learn.started': 'Started',
   'learn.scene': 'scene\u00a0{{at}}\u00a0of\u00a0{{of}}',
   'learn.done': '{{done}} of {{all}} completed',
-  'learn.scoreRule': 'Correct on the first try, or later in Review',
+  'learn.scoreRule': 'Each question counts by your latest attempt',
   'learn.score': '{{correct}} of {{answered}}',
   'learn.correct': 'correct',
   'learn.missed': '{{count}}\u00a0missed',

@@ -12,7 +12,10 @@ import {
   openAnotherInstance,
   openLessonInstance,
 } from '../../features/lesson/control/openLessonInstance';
-import { savePracticeProgress } from '../../features/lesson/control/practiceProgress';
+import {
+  getLatestPracticeRoute,
+  savePracticeProgress,
+} from '../../features/lesson/control/practiceProgress';
 import { answerQuestion, findMiss } from '../../features/lesson/control/sceneAnswers';
 import { findRulesScene } from '../../features/lesson/control/sceneDisplayRules';
 import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
@@ -185,4 +188,15 @@ it('keeps a wrong first answer in another scene, after a reload and in a new tab
   expect(getLesson(tab).instance?.misses).toEqual({});
   await tab.goTo('#practice=raft&instance=1');
   expect(getLesson(tab).tried).toEqual({});
+});
+
+it('continues the practice set that has an answer', async () => {
+  const tab = await openTab('#practice=raft&instance=627073');
+  expect(getLatestPracticeRoute('raft')).toEqual({ kind: 'practice', id: 'raft' });
+  await answerQuestion(tab.app, computeCorrectResponse(getLesson(tab).run!)!);
+  savePracticeProgress(tab.app, getLesson(tab));
+  await tab.goTo('#learn');
+  expect(getLatestPracticeRoute('raft-log')).toEqual({ kind: 'practice', id: 'raft-log' });
+  await Promise.all([tab.app.modes.navigate(getLatestPracticeRoute('raft')), settle()]);
+  expect(getLesson(tab)).toMatchObject({ instance: { key: '627073' }, tried: { 0: true } });
 });

@@ -3,10 +3,11 @@ import type { ReactNode } from 'react';
 import type { Material } from '../../../scenario/links/shortLinks';
 import type { PageLinkProps } from '../../components/PageLink';
 import { PageLink } from '../../components/PageLink';
+import type { LessonRoute } from '../../lib/route';
 import { useApp } from '../../state/context/appContext';
 
 interface Props extends Omit<PageLinkProps, 'to' | 'onFollow'> {
-  readonly to: Material;
+  readonly to: Material | LessonRoute;
 }
 
 export function MaterialLink({ to, ...link }: Props): ReactNode {

@@ -1,5 +1,6 @@
 /** Keeps the answers to practice instances, so that a reload, Back or the instance's URL resumes it. */
 import { readLocalStorage, writeLocalStorage } from '../../../lib/browserStorage';
+import type { LessonRoute } from '../../../lib/route';
 import { getRouteUrl, parseRoute } from '../../../lib/route';
 import type { App } from '../../../state/context/appContext';
 import type { LessonProgress } from '../../../state/stores/lessonProgress';
@@ -12,6 +13,13 @@ const readStored = (): readonly LessonProgress[] =>
   parseLessonProgress(readLocalStorage('practice'));
 
 const getInstanceId = (topic: string, key: string): string => `${topic} ${key}`;
+
+/** Returns the route to the topic's latest set that has an answer, or else to a new one. */
+export function getLatestPracticeRoute(topic: string): LessonRoute {
+  const prefix = getInstanceId(topic, '');
+  const latest = readStored().findLast(({ id }) => id.startsWith(prefix));
+  return { kind: 'practice', id: topic, instance: latest?.id.slice(prefix.length) };
+}
 
 /** The history entry has the tally of an unanswered instance, and also works if storage is blocked. */
 export function findPracticeProgress(

@@ -37,6 +37,7 @@ import { IndexHeading } from '../../../features/syllabus/IndexHeading';
 import { MaterialLink } from '../../../features/syllabus/MaterialLink';
 import { useProgressLink } from '../study/useProgressLink';
 import { ReviewCard } from './ReviewCard';
+import { getLatestPracticeRoute } from '../../../features/lesson/control/practiceProgress';
 import { useResults } from './Scores';
 import { UnitList } from './UnitList';
 import './learn.css';
@@ -108,7 +109,7 @@ function ContinueCard({ activity, isCompact, isPrimary }: ContinueCardProps): Re
         {kind === 'lesson' && !isCompact && <StepProgress steps={listStepStates(at ?? 0, steps)} />}
       </div>
       <MaterialLink
-        to={activity}
+        to={kind === 'practice' ? getLatestPracticeRoute(activity.id) : activity}
         className={`button button--${isPrimary ? 'primary' : 'outlined'}`}
       >
         {t(isNew ? 'learn.start' : 'learn.continue')}
