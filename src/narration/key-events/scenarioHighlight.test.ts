@@ -319,6 +319,9 @@ describe('the highlight checks', () => {
       'n9',
       'n1 takes the lead',
       'n1 turns to n2',
+      'n1 is the master',
+      'n1 and n3 both believe they are the master',
+      'There is no master',
     ];
     expect(wrong.filter((sentence) => findFalseClaims(sentence, snapshot).length === 0)).toEqual(
       [],
