@@ -5,6 +5,7 @@ import { encodeShareLink } from '../../../scenario/links/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import '../../features/lesson/player/LessonPlayerPanel';
+import { forgetPlace } from '../../features/present/lecturePlace';
 import { FakeStorage } from '../../lib/testing/fakeBrowser';
 import type { App } from '../../state/context/appContext';
 import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
@@ -67,6 +68,7 @@ function resetPageState(): void {
   selectedLabStore.setState(selectedLabStore.getInitialState(), true);
   pageStore.setState(pageStore.getInitialState());
   stopPresenting();
+  forgetPlace();
   noticeStore.setState(noticeStore.getInitialState());
   linkedAssignmentStore.setState(linkedAssignmentStore.getInitialState());
 }
