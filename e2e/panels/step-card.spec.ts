@@ -24,7 +24,7 @@ test('explains a vote by its cause, its changes and its rule', FULL, async ({ pa
     await expect(card).toContainText('Rule 3. On RequestVote:');
     await expect(steps.questions).toHaveText([
       'Was the sender’s term higher? 2 > 1 Yes',
-      'Was the request outdated? 2 = 2 No',
+      'Was the request outdated? 2 > 1 No',
       'Had it voted for another in that term? No',
       'Was the sender’s log behind? (0, 0) = (0, 0) No',
     ]);
