@@ -114,6 +114,26 @@ it.each([
   },
 );
 
+it.each([
+  ['raft', {}, 1, 'At time 3, server 1 tries to start an election.'],
+  ['raft', {}, 2, 'At time 3, server 2 starts an election.'],
+  ['paxos', { variant: 'multi' }, 1, 'At time 3, node 1 tries to start an election.'],
+  ['bully', {}, 1, 'At time 3, node 1 starts an election.'],
+])(
+  'states a later election only if it runs: %s %j, with leader 1 and a timeout at %i',
+  async (algorithm, params, node, sentence) => {
+    const run = await play({
+      algorithm,
+      params,
+      timing: 'textbook',
+      nodes: [1, 2, 3],
+      initial: { leader: 1 },
+      commands: [{ atMs: 3, do: 'timeout', node }],
+    });
+    expect(describeExercise(run, algorithm)[1]).toContain(sentence);
+  },
+);
+
 const voting = {
   algorithm: 'chubby',
   timing: 'textbook',

@@ -69,6 +69,14 @@ function listStartupMessages({ trace }: Pick<RunView, 'trace'>): readonly SentMe
   return messages.filter(({ sentBy }) => trace.kind(sentBy) === 'start');
 }
 
+/** True if the node starts an election at that time. A leader, for example, may ignore a timeout. */
+export const startsElection = (
+  { facts, trace }: Pick<RunView, 'facts' | 'trace'>,
+  id: NodeId,
+  us: Micros,
+): boolean =>
+  facts.some((one) => one.fact === 'attempt' && one.node === id && trace.timeUs(one.event) === us);
+
 /** Lists the nodes that start at time 0, because they are told to or by themselves. */
 export function listStarters({
   world,
@@ -77,10 +85,8 @@ export function listStarters({
   facts,
   scenario,
 }: Pick<RunView, 'world' | 'trace' | 'commands' | 'facts' | 'scenario'>): readonly NodeId[] {
-  // In some algorithms, a leader ignores the timeout.
   const obeys = (id: NodeId): boolean =>
-    id !== scenario.initial?.leader ||
-    facts.some((one) => one.fact === 'attempt' && one.node === id && trace.timeUs(one.event) === 0);
+    id !== scenario.initial?.leader || startsElection({ facts, trace }, id, 0);
   const told = commands.filter(isInitialTimeout).flatMap(({ outcome }) => outcome?.targets ?? []);
   const starters = new Set(told.filter(obeys));
   for (const { from, index } of listStartupMessages({ trace }))
@@ -241,15 +247,17 @@ function formatCommandTime(us: Micros): string {
     : `At time ${us / TEXTBOOK_DELAY_US}`;
 }
 
-function getCommandContext(scenario: Scenario): CommandContext {
+/** `isObeyed` is false if a node ignores the command. */
+function getCommandContext(scenario: Scenario, isObeyed = true): CommandContext {
   return {
     scenario,
     isExercise: true,
     formatNodes: (ids) => formatNodesInSentence({ scenario }, ids),
-    timeoutAction: findDefinition(scenario)?.timeoutAction ?? [
-      'starts an election',
-      'start an election',
-    ],
+    timeoutAction:
+      findDefinition(scenario)?.timeoutAction ??
+      (isObeyed
+        ? ['starts an election', 'start an election']
+        : ['tries to start an election', 'try to start an election']),
   };
 }
 
@@ -265,7 +273,8 @@ export function describePlannedCommand(scenario: Scenario, command: Command): st
 
 function describeExecutedCommand(run: Session, record: CommandRecord): readonly string[] {
   if (isInitialTimeout(record) && hasInitiators(run)) return [];
-  const clause = describeCommandOutcome(run, record, getCommandContext(run.scenario));
+  const isObeyed = record.outcome?.targets.every((id) => startsElection(run, id, record.us));
+  const clause = describeCommandOutcome(run, record, getCommandContext(run.scenario, isObeyed));
   if (clause === '') return [];
   const isInitialPartition = record.us === 0 && record.command.do === 'partition';
   return [

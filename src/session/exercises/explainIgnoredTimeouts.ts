@@ -1,6 +1,6 @@
 /** Says why a node that an exercise tells to start an election does not start one. */
 import { findDefinition } from '../../scenario/exercise/definitions';
-import { formatNodesInSentence } from './describeExercise';
+import { formatNodesInSentence, startsElection } from './describeExercise';
 import { formatInstant } from './exerciseTime';
 import type { RunView } from '../types';
 
@@ -10,7 +10,7 @@ export function explainIgnoredTimeouts(
   fromEvent = 0,
   toEvent = run.trace.length,
 ): readonly string[] {
-  const { scenario, commands, facts, trace } = run;
+  const { scenario, commands, trace } = run;
   const explain = findDefinition(scenario)?.explainIgnoredTimeout;
   if (explain === undefined) return [];
   return commands.flatMap(({ command, outcome }) => {
@@ -21,11 +21,7 @@ export function explainIgnoredTimeouts(
       let event = outcome.event;
       while (event < toEvent && (trace.kind(event) !== 'timer' || trace.actorOf(event) !== actor))
         event++;
-      const hasStarted = facts.some(
-        (one) =>
-          one.fact === 'attempt' && one.node === id && trace.timeUs(one.event) === outcome.us,
-      );
-      if (hasStarted || event < fromEvent || event >= toEvent) return [];
+      if (startsElection(run, id, outcome.us) || event < fromEvent || event >= toEvent) return [];
       const reason = explain(run.step(event).world.node(id).state);
       return `At ${formatInstant(scenario, outcome.us / 1000)}, ${formatNodesInSentence(run, [id])} does not start an election, because ${reason}.`;
     });
