@@ -78,6 +78,10 @@ describe('file contents', () => {
     expect(findLines(TEXT, (line) => expression.test(line))).toEqual([]);
   });
 
+  it('have no merge conflict marker', () => {
+    expect(findLines(TEXT, (line) => /^(<{7}|>{7}) /.test(line))).toEqual([]);
+  });
+
   it('give a reason for each lint or type suppression', () => {
     const suppression = /oxlint-disable|eslint-disable|@ts-(ignore|nocheck|expect-error)/;
     const files = CODE.filter((file) => file !== 'src/tidy.test.ts');
