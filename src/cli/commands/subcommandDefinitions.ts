@@ -185,7 +185,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     group: SINGLE_RUNS,
     summary: 'create a share link for a scenario',
     description:
-      'Create a share link that replays a scenario in the browser. For the short link of built-in material, give lesson:ID, practice:ID, scenario:ID, assignment:ID or lecture:NUMBER instead of a scenario.',
+      'Create a share link that replays a scenario in the browser. For the short link of built-in material, give lesson:ID, practice:ID, scenario:ID, assignment:ID or lecture:ID instead of a scenario.',
     arguments: [SCENARIO],
     options: [
       NODES,
