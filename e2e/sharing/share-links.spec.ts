@@ -1,13 +1,15 @@
 /** Tests that a share link reproduces a run exactly, and that the URL always contains the current run. */
+import { setTimeout as delay } from 'node:timers/promises';
 import { decodeShareLink } from '../../src/scenario/links/shareLink';
 import type { SavedViewSettings, Scenario } from '../../src/scenario/types';
+import { MIN_URL_WRITE_INTERVAL_MS } from '../../src/ui/state/player/urlSync';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { getBox } from '../support/geometry';
 import { openRaftRun, openRun } from '../support/openRun';
 import { closeNotices, openMoment, setUrlFragment } from '../support/openRunInPlace';
 import { PlaybackControls } from '../support/playbackPageObject';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import {
   createShareLink,
   findFirstMatchingMoment,
@@ -243,4 +245,23 @@ test('speaker notes stay in the URL and the file, and out of the link', FULL, as
   expect(shared).not.toHaveProperty('value.document.notes');
   expect((await share.saveFile()).text).toContain(notes);
   expect(conclave.getLinkInUrl()?.document['notes']).toBe(notes);
+});
+
+test.describe('with a slow server', () => {
+  test.use({ ...PAUSED, speedFactor: 1 });
+
+  test('a reload keeps an edit that reaches the URL while it waits', FULL, async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    await conclave.waitForUrlPosition();
+    await page.route('./', async (route) => {
+      await delay(1.5 * MIN_URL_WRITE_INTERVAL_MS);
+      await route.continue();
+    });
+    // The second edit has to wait for its turn to be written.
+    await page.keyboard.type('cnc');
+    await page.reload();
+    await expect
+      .poll(() => conclave.getCommands().map((one) => one['do']))
+      .toEqual(['crash', 'crash']);
+  });
 });

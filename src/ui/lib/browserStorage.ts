@@ -6,6 +6,7 @@
  * a text says that work is saved.
  */
 import { isScormPackage } from './detectHosting';
+import { getNavigationType } from './navigationType';
 
 /** Local storage is shared by all tabs. */
 export type StorageKey =
@@ -152,20 +153,22 @@ export function watchOtherTabs(start: StorageKey, listener: () => void): () => v
 }
 
 /**
- * Saves a link to the current position as the page unloads. If saving fails, a reload plays the run
- * in the URL from the start.
+ * Saves a link to the current position as the page unloads, or null if it shows no such run. If saving
+ * fails, a reload plays the run in the URL from the start.
  */
-export function saveUrlFragmentForReload(address: string, fragment: string): void {
+export function saveUrlFragmentForReload(address: string, fragment: string | null): void {
   writeSessionStorage('leaving', JSON.stringify([address, fragment]));
 }
 
 /**
  * Returns and clears the link saved when this tab last left `address`, or null if there is none.
+ * A reload may have an earlier address, because the page writes its URL until the server answers.
  */
 export function takeUrlFragmentForReload(address: string): string | null {
   try {
     const saved: unknown = JSON.parse(takeSessionStorage('leaving') ?? 'null');
-    if (!Array.isArray(saved) || saved[0] !== address) return null;
+    if (!Array.isArray(saved) || (saved[0] !== address && getNavigationType() !== 'reload'))
+      return null;
     return typeof saved[1] === 'string' ? saved[1] : null;
   } catch {
     return null;

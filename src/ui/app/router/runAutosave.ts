@@ -111,7 +111,6 @@ export function createRunAutosave(getApp: () => App, isAtShownUrl: () => boolean
       window.addEventListener('pagehide', () => {
         storePendingChange();
         const fragment = mayWriteUrl('replace') ? getApp().runAccess.getUrlFragmentSync() : null;
-        if (fragment === null) return;
         saveUrlFragmentForReload(readPageUrl().hash, fragment);
         writeSessionStorage('leavingSavedId', getApp().session.savedAs?.id ?? '');
       });

@@ -8,6 +8,7 @@ import { getLessonAsWritten, getLessonStore } from '../../state/stores/lessonSto
 import { isPractice, isStudentHomework } from '../lesson/control/sceneDisplayRules';
 import type { FirstAnswerCorrectness, SceneResponses } from '../../state/stores/lessonProgress';
 import { savePresentationState, readPresentationState } from '../../lib/browserStorage';
+import { getNavigationType } from '../../lib/navigationType';
 import type { PresenterConnection } from './presenterWindowConnection';
 import { startBroadcastingNotes, getPresenterConnection } from './presenterWindowConnection';
 import { enterFullscreenOnNextInput } from './fullscreen';
@@ -62,18 +63,12 @@ export function savePresentationOnPageHide({ router }: App): void {
   });
 }
 
-/** False if the user navigated to a new URL in this tab, in which case nothing is restored. */
-function isReloadOrHistoryNavigation(): boolean {
-  const [entry] = performance.getEntriesByType('navigation');
-  return entry instanceof PerformanceNavigationTiming && entry.type !== 'navigate';
-}
-
 /** Resolves when the page is ready to be shown. */
 export async function restorePresentation({ router }: App): Promise<void> {
   const app = router.apps.learn;
   const text = readPresentationState();
   savePresentationState(null);
-  if (text === null || !isReloadOrHistoryNavigation()) return;
+  if (text === null || getNavigationType() === 'navigate') return;
   savePresentationOnPageHide(app);
   const { present, sharing, lesson } = JSON.parse(text) as SavedPresentation;
   if (lesson !== null) {
