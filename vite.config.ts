@@ -11,6 +11,7 @@ import { formatHeadersFile, buildPagePolicy } from './scripts/lib/csp.mjs';
 import { createEmbedPlugin } from './scripts/lib/embedBuild.mjs';
 import { listFullTestFiles } from './scripts/lib/fullTestFiles.mjs';
 import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
+import { createPlainExportsPlugin } from './scripts/lib/plainExportsPlugin.mjs';
 import { createPythonPlugin } from './scripts/lib/pythonPlugin.mjs';
 import { createPrecomputePlugin } from './scripts/lib/precompute.mjs';
 import { createScormPlugins } from './scripts/lib/scormBuild.mjs';
@@ -122,6 +123,7 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     createServiceWorkerPlugin(),
     scorm.page,
     createSiteManifestPlugin(),
+    createPlainExportsPlugin(),
   ],
   build: {
     target: BROWSER_TARGETS,
@@ -146,8 +148,16 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     exclude: process.env['CONCLAVE_TEST_SET'] === 'quick' ? listFullTestFiles() : [],
     environment: 'node',
     css: { include: [/\.css\?raw$/] },
-    // Test files share two threads and their module cache, so a test must restore any global state that it changes.
-    pool: 'threads',
+    // Test files share two processes and their module cache, so a test must restore any global state that it changes.
+    pool: 'forks',
+    // The two keep every core busy, so collect garbage rarely and without helper threads.
+    execArgv: [
+      '--min-semi-space-size=64',
+      '--max-semi-space-size=64',
+      '--initial-old-space-size=1500',
+      '--single-threaded-gc',
+      '--no-flush-bytecode',
+    ],
     isolate: false,
     maxWorkers: 2,
     sequence: { sequencer: SlowestFirstSequencer },

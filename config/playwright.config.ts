@@ -21,9 +21,18 @@ const V8_FLAGS = [
   '--invocation-count-for-turbofan=50000',
   // The workers keep every core busy, so collect garbage rarely and without helper threads.
   '--min-semi-space-size=32',
+  '--initial-old-space-size=512',
   '--single-threaded-gc',
+  // The next test's page runs the same code in the same process, so keep it compiled there.
+  '--no-flush-bytecode',
+  '--no-flush-baseline-code',
+  '--no-script-streaming',
 ];
-const SHORT_LIVED_PAGE_ARGS = [`--js-flags=${V8_FLAGS.join(' ')}`, '--process-per-site'];
+const SHORT_LIVED_PAGE_ARGS = [
+  `--js-flags=${V8_FLAGS.join(' ')}`,
+  '--process-per-site',
+  '--v8-cache-options=none',
+];
 
 const TESTS: Config = {
   // Reports name the sources, and the project runs their bundles.
