@@ -58,7 +58,7 @@ test(
   },
 );
 
-test('each student on one computer sees only their own work', async ({ page }) => {
+test('each student on one computer sees only their own work', FULL, async ({ page }) => {
   const homework = new HomeworkPage(page);
   const { panel, number } = homework;
   await homework.openFile(HOMEWORK);

@@ -2,7 +2,7 @@
 import { expectNoAxeViolations } from '../support/axeChecks';
 import { FaultEditor } from '../support/faultsPageObject';
 import { openRun } from '../support/openRun';
-import { expect, PAUSED, test } from '../support/playwrightFixtures';
+import { expect, FULL, PAUSED, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { StepsPage } from '../support/stepsPageObject';
 
@@ -10,7 +10,7 @@ test.use({ ...PAUSED, viewport: { width: 1366, height: 768 } });
 
 const SAY = 'To <b>n3</b>, a partition looks like a crash.';
 
-test('a comment is written, survives an edit, and is shown in an embed', async ({ page }) => {
+test('a comment is written, survives an edit, and is shown in an embed', FULL, async ({ page }) => {
   const link = await createShareLink({
     v: 2,
     algorithm: 'bully',

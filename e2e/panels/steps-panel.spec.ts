@@ -64,7 +64,7 @@ test('the rows follow the playhead, and the mouse and the keys seek', async ({ p
   });
 });
 
-test('the filter narrows the rows, and can make each event a step', async ({ page }) => {
+test('the filter narrows the rows, and can make each event a step', FULL, async ({ page }) => {
   const steps = await openFailover(page);
   await steps.filterButton.click();
   await steps.search.fill('elected');
@@ -81,23 +81,25 @@ test('the filter narrows the rows, and can make each event a step', async ({ pag
   expect(await steps.conclave.event()).toBeGreaterThanOrEqual(event - 2);
 });
 
-test('a past message can be dropped from its arrow, and Undo restores the run', async ({
-  page,
-}) => {
-  const steps = await openFailover(page);
-  const { conclave } = steps;
-  const leader = await conclave.leader();
-  await steps.clickArrow(steps.diagram.locator('.seq__arrow.seq--yes.seq--delivered').last());
-  await expect(conclave.dialog).toContainText('RequestVoteReply');
-  await conclave.dialog.getByRole('button', { name: /^Drop/ }).click();
-  await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'drop' }]);
-  await conclave.expectNoLeader();
-  await conclave.undo.click();
-  await expect.poll(() => conclave.getUserCommands()).toEqual([]);
-  await expect(steps.laterRows.filter({ hasText: ELECTED })).toHaveCount(1);
-  await steps.list.press('End');
-  await conclave.expectLeader(leader);
-});
+test(
+  'a past message can be dropped from its arrow, and Undo restores the run',
+  FULL,
+  async ({ page }) => {
+    const steps = await openFailover(page);
+    const { conclave } = steps;
+    const leader = await conclave.leader();
+    await steps.clickArrow(steps.diagram.locator('.seq__arrow.seq--yes.seq--delivered').last());
+    await expect(conclave.dialog).toContainText('RequestVoteReply');
+    await conclave.dialog.getByRole('button', { name: /^Drop/ }).click();
+    await expect.poll(() => conclave.getUserCommands()).toMatchObject([{ do: 'drop' }]);
+    await conclave.expectNoLeader();
+    await conclave.undo.click();
+    await expect.poll(() => conclave.getUserCommands()).toEqual([]);
+    await expect(steps.laterRows.filter({ hasText: ELECTED })).toHaveCount(1);
+    await steps.list.press('End');
+    await conclave.expectLeader(leader);
+  },
+);
 
 test(
   'a long run scrolls back to its start, and returns to the playhead',

@@ -32,13 +32,13 @@ export const NEW_SCENARIO = 'bully/added';
 
 /** Simulates a new build by renaming one scenario, every asset, and all references to them. */
 export function deployNewVersion({ folder }: TestSite): void {
-  const assets = readdirSync(join(folder, 'assets'));
+  const assets = new Set(readdirSync(join(folder, 'assets')));
   const renamed = (name: string): string => name.replace(/\.(?=\w+$)/, '-new.');
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     if (!/\.(js|css|html)$/.test(name)) continue;
     const file = join(folder, name);
     const text = readFileSync(file, 'utf8').replaceAll(/[\w.-]+\.(?:js|css|woff2|bin)\b/g, (word) =>
-      assets.includes(word) ? renamed(word) : word,
+      assets.has(word) ? renamed(word) : word,
     );
     writeFileSync(
       file,

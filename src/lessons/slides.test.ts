@@ -1,4 +1,8 @@
-/** Tests what an audience sees of a scene, and counts the words of every slide of the built-in lessons. */
+/**
+ * Tests what an audience sees of a scene, and counts the words of every slide of the built-in lessons.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { countWords, takeSentences } from '../lib/wordLimit';
 import { createSession } from '../session/createSession';

@@ -1,4 +1,8 @@
-/** Tests what a presenter sees when clicking through a failover. */
+/**
+ * Tests what a presenter sees when clicking through a failover.
+ *
+ * @module-tag full
+ */
 import { expect, it, vi } from 'vitest';
 import { menuGroups } from '../../scenario/library/algorithmCatalog';
 import { findScenarioLibraryEntry } from '../../scenario/library/scenarioLibrary';

@@ -1,4 +1,8 @@
-/** Tests branches, and the ways out of one. */
+/**
+ * Tests branches, and the ways out of one.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import * as hosting from '../../lib/detectHosting';
 import { exploreScene, goToLessonScene } from '../../features/lesson/control/lessonController';

@@ -1,4 +1,8 @@
-/** Tests editing commands with the rest of the app: undo, links, time limits and lessons. */
+/**
+ * Tests editing commands with the rest of the app: undo, links, time limits and lessons.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { getPlacedComments } from '../../../comments/placeComments';
 import type { Command } from '../../../engine/protocol';

@@ -1,4 +1,8 @@
-/** Tests that the lesson editor works on the run that is shown, and that an edit of that run reaches its scenes. */
+/**
+ * Tests that the lesson editor works on the run that is shown, and that an edit of that run reaches its scenes.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import type { Command } from '../../../engine/protocol';
 import { initTranslations } from '../../../i18n/initTranslations';

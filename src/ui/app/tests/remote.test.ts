@@ -1,4 +1,8 @@
-/** Presents runs and the ready lectures with a remote. */
+/**
+ * Presents runs and the ready lectures with a remote.
+ *
+ * @module-tag full
+ */
 import type { FunctionComponent } from 'react';
 import { createElement } from 'react';
 import { renderToStaticMarkup } from 'react-dom/server';
@@ -123,40 +127,35 @@ it('tells what a partition does after the end of an exercise', async () => {
   expect(getStatus(tab.app.session).conflicting).toHaveLength(2);
 });
 
-it.each(LECTURES)(
-  '"$title" goes back through the same stops',
-  { tags: ['full'] },
-  async ({ id }) => {
-    const tab = await openTab(`#lecture=${id}`);
-    present(tab);
-    const describePlace = (): string => {
-      const { at, revealed, loaded } = getLessonStore(tab.app).getState().active!;
-      const { playhead, ended } = getActiveApp(tab.app).session;
-      const [event, us] = [playhead.event, Math.min(playhead.us, ended?.us ?? Infinity)];
-      return `${at} ${us} ${event} ${revealed && loaded.lesson.scenes[at]?.ask !== undefined}`;
-    };
-    const places: string[] = [];
-    while (getPendingPresentationStep(getActiveApp(tab.app)) !== 'stay' && places.length < 300) {
-      places.push(describePlace());
-      press(tab);
-      await settle();
-    }
-    expect(getPendingPresentationStep(getActiveApp(tab.app))).toBe('stay');
-    const scenes = places.map((place) => place.split(' ')[0]);
-    for (const at of new Set(scenes))
-      expect(
-        scenes.filter((one) => one === at).length,
-        `presses in scene ${at}`,
-      ).toBeLessThanOrEqual(15);
-    const back: string[] = [];
-    while (back.length < places.length) {
-      press(tab, 'back');
-      await settle();
-      back.unshift(describePlace());
-    }
-    expect(back).toEqual(places);
-  },
-);
+it.each(LECTURES)('"$title" goes back through the same stops', async ({ id }) => {
+  const tab = await openTab(`#lecture=${id}`);
+  present(tab);
+  const describePlace = (): string => {
+    const { at, revealed, loaded } = getLessonStore(tab.app).getState().active!;
+    const { playhead, ended } = getActiveApp(tab.app).session;
+    const [event, us] = [playhead.event, Math.min(playhead.us, ended?.us ?? Infinity)];
+    return `${at} ${us} ${event} ${revealed && loaded.lesson.scenes[at]?.ask !== undefined}`;
+  };
+  const places: string[] = [];
+  while (getPendingPresentationStep(getActiveApp(tab.app)) !== 'stay' && places.length < 300) {
+    places.push(describePlace());
+    press(tab);
+    await settle();
+  }
+  expect(getPendingPresentationStep(getActiveApp(tab.app))).toBe('stay');
+  const scenes = places.map((place) => place.split(' ')[0]);
+  for (const at of new Set(scenes))
+    expect(scenes.filter((one) => one === at).length, `presses in scene ${at}`).toBeLessThanOrEqual(
+      15,
+    );
+  const back: string[] = [];
+  while (back.length < places.length) {
+    press(tab, 'back');
+    await settle();
+    back.unshift(describePlace());
+  }
+  expect(back).toEqual(places);
+});
 
 it('says that a branch leaves out the rest of the script, and how to return', async () => {
   const tab = await openTab('#scenario=zookeeper/typical');

@@ -1,4 +1,8 @@
-/** Tests the decks of runs and lessons by reading their PowerPoint files. */
+/**
+ * Tests the decks of runs and lessons by reading their PowerPoint files.
+ *
+ * @module-tag full
+ */
 import { strFromU8, unzipSync } from 'fflate';
 import { DomUtils, parseDocument } from 'htmlparser2';
 import { beforeAll, describe, expect, it } from 'vitest';

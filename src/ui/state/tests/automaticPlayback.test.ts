@@ -1,4 +1,8 @@
-/** Plays runs frame by frame, and checks which steps the caption shows and for how long. */
+/**
+ * Plays runs frame by frame, and checks which steps the caption shows and for how long.
+ *
+ * @module-tag full
+ */
 import { expect, it } from 'vitest';
 import { getSkimmingTimeMs } from '../../../narration/pacing/captionReadingTime';
 import { getEntryById } from '../../../scenario/library/algorithmEntries';
@@ -52,7 +56,7 @@ it('tells how Chubby’s lock changes hands, without waiting for a minute', asyn
   expect(play(25)).toBe('LK6 LK7 CL2');
 });
 
-it('tells a handover that comes after thousands of heartbeats', { tags: ['full'] }, async () => {
+it('tells a handover that comes after thousands of heartbeats', async () => {
   const { session, play } = await startPlayback({ algorithm: 'etcd', params: { replicas: 3 } });
   session.seekUs(20e6);
   session.act(CRASH);

@@ -1,4 +1,8 @@
-/** Checks stepping and playback on seeded runs of every algorithm. */
+/**
+ * Checks stepping and playback on seeded runs of every algorithm.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import { listSeeds } from '../../../lib/testing/testDepth';
 import { findMilestoneAfter } from '../../../narration/steps/milestones';
