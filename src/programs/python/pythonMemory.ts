@@ -24,7 +24,7 @@ export class PythonMemory {
   private readonly markWords: Int32Array;
   private savedEnd = 0;
   /** Copies of the pages that differ from the image, and views of the image, which are created on first use. */
-  private savedPages: (Uint8Array | undefined)[] = [];
+  private readonly savedPages: (Uint8Array | undefined)[] = [];
 
   /** `image` lacks the C stack. */
   constructor(
@@ -50,11 +50,20 @@ export class PythonMemory {
     const { bytes, marks, pageBits, dataEnd, heapStart, savedPages } = this;
     const imageEnd = this.image.length + heapStart - dataEnd;
     this.savedEnd = Math.min(Math.max(heapStart, this.exports.sbrk(0)), bytes.length);
-    this.savedPages = Array.from({ length: (this.savedEnd >>> pageBits) + 4 }, (_, page) => {
-      const [start, end] = [page << pageBits, ((page + 1) << pageBits) + OVERLAP_BYTES];
-      const mayDiffer = marks[page - 1] || marks[page] || marks[page + 1] || end > imageEnd;
-      return mayDiffer ? bytes.slice(start, end) : savedPages[page];
-    });
+    const size = (1 << pageBits) + OVERLAP_BYTES;
+    const changed: number[] = [];
+    savedPages.length = (this.savedEnd >>> pageBits) + 4;
+    for (let page = 0; page < savedPages.length; page++) {
+      const isMarked = marks[page - 1] || marks[page] || marks[page + 1];
+      if (isMarked || (page << pageBits) + size > imageEnd) changed.push(page);
+    }
+    // The copies share a buffer, because allocating thousands takes tenths of a second.
+    const copies = new Uint8Array(changed.length * size);
+    for (const [index, page] of changed.entries()) {
+      const contents = bytes.subarray(page << pageBits, (page << pageBits) + size);
+      copies.set(contents, index * size);
+      savedPages[page] = copies.subarray(index * size, index * size + contents.length);
+    }
     this.marks.fill(0);
   }
 
