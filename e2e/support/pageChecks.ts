@@ -110,7 +110,8 @@ function inspectPage({ least, leastDrawn = least, hit }: PageLimits): PageReport
     // A text that lets clicks through is on top all the same.
     const { style } = element as HTMLElement;
     const { pointerEvents } = style;
-    style.pointerEvents = 'auto';
+    // Any change of a style makes the next hit test slow.
+    if (getComputedStyle(element).pointerEvents !== 'auto') style.pointerEvents = 'auto';
     const stack = document.elementsFromPoint((left + right) / 2, (top + bottom) / 2);
     style.pointerEvents = pointerEvents;
     for (const one of stack) {
