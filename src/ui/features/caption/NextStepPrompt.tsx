@@ -6,7 +6,6 @@ import { ArrowRight, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import { getKeyEvents } from '../../../narration/key-events/keyEventList';
 import type { StuckClusterDiagnosis } from '../../../narration/cluster-status/stuckClusterDetection';
 import { markSuggestionDone, suggestionStore } from '../../state/stores/completedSuggestionsStore';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -15,7 +14,7 @@ import { useApp, useSessionTick, useGuide } from '../../state/context/appContext
 import { getQuickAction } from '../../state/player/quickNodeActions';
 import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/lessonProgress';
 import type { OnboardingPrompt } from './onboardingPrompts';
-import { getCurrentOnboardingPrompt } from './onboardingPrompts';
+import { findWinningEvent, getCurrentOnboardingPrompt } from './onboardingPrompts';
 import { Button } from '../../components/Button';
 import { getActiveApp } from '../../state/context/currentMode';
 
@@ -111,15 +110,8 @@ function acceptInvitation(app: App, prompt: OnboardingPrompt): void {
       return;
     case 'why': {
       markSuggestionDone('why');
-      const { node } = prompt;
-      const { event } = session.playhead;
-      const won = getKeyEvents(session).all.findLast(
-        (keyEvent) =>
-          keyEvent.kind === 'ballotDecided' && keyEvent.node === node && keyEvent.until <= event,
-      );
-      const leadership = session.leadershipPeriods.findLast((period) => period.leader === node);
-      const at = won?.until ?? (leadership === undefined ? null : leadership.fromEvent + 1);
-      if (at !== null) controls.seekEvent(at);
+      const won = findWinningEvent(session, prompt.node);
+      if (won !== undefined) controls.seekEvent(won + 1);
       stores.view.setState({ panel: 'steps' });
       return;
     }

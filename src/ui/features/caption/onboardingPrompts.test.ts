@@ -3,12 +3,13 @@
  * completed.
  */
 import { describe, expect, it } from 'vitest';
+import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import {
   createFakeRun,
   createFakeWorld,
   createUserCommandRecord,
 } from '../../lib/testing/fakeRuns';
-import { getCurrentOnboardingPrompt } from './onboardingPrompts';
+import { findWinningEvent, getCurrentOnboardingPrompt } from './onboardingPrompts';
 
 const crash = createUserCommandRecord({ do: 'crash', node: 'leader' }, 400_000);
 
@@ -42,3 +43,16 @@ describe('onboarding prompts', () => {
     expect(getCurrentOnboardingPrompt(['lesson'], createRun(900_000), true)?.id).toBe('why');
   });
 });
+
+it.each(['bully', 'chubby', 'successor-watch', 'raft', 'zookeeper'])(
+  'explains a win of %s at the winner’s own step, not when the others follow',
+  async (algorithm) => {
+    const commands = [{ atMs: 3000, do: 'crash', node: 'leader' }];
+    const run = await openScenarioDocument({ algorithm, nodes: 5, commands });
+    run.seekUs(20_000_000);
+    const { node } = run.world.leaderships[0]!;
+    const event = findWinningEvent(run, node)!;
+    expect(run.world.ids[run.trace.actorOf(event)]).toBe(node);
+    expect(run.trace.timeUs(event)).toBeGreaterThan(3_000_000);
+  },
+);

@@ -33,3 +33,13 @@ export function getCurrentOnboardingPrompt(
   const node = findLeaderAfterFault(run);
   return node === null ? null : { id: 'why', node };
 }
+
+/** Returns the last event before the playhead in which the node declared itself leader. */
+export const findWinningEvent = ({ facts, playhead }: RunView, node: NodeId): number | undefined =>
+  facts.findLast(
+    (one) =>
+      one.fact === 'belief' &&
+      one.node === node &&
+      one.leader === node &&
+      one.event < playhead.event,
+  )?.event;
