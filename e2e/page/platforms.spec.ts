@@ -12,9 +12,6 @@ test.use({
   tolerated: [/^request left: http:\/\/127\.0\.0\.1/],
 });
 
-// A page that outlived its server would log failed requests.
-test.afterEach(({ page }) => page.close());
-
 const SLOW = { timeout: 40_000 };
 
 const HOMEWORK = {

@@ -21,9 +21,6 @@ test.use({
 });
 test.beforeEach(() => test.slow());
 
-// A page that outlived its server would log failed requests.
-test.afterEach(({ page }) => page.close());
-
 const SLOW = { timeout: CACHING_TIMEOUT_MS };
 
 const expectNewVersion = (page: Page): Promise<void> =>

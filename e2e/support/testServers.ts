@@ -63,10 +63,12 @@ export interface OtherSite {
 }
 
 export const test = base.extend<{ readonly site: TestSite; readonly otherSite: OtherSite }>({
-  // oxlint-disable-next-line no-empty-pattern -- Playwright reads the names of the fixtures from this pattern
-  site: async ({}, use) => {
+  site: async ({ context }, use) => {
     const site = await serveBuiltApp();
     await use(site);
+    // A page that outlived its server would log failed requests.
+    for (const page of context.pages())
+      if (page.frames().some((frame) => frame.url().includes(`:${site.port}/`))) await page.close();
     await site.close();
   },
 
