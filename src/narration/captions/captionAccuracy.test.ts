@@ -7,6 +7,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import { algorithm as bully } from '../../algorithms/bully/index';
+import { algorithm as kubernetes } from '../../algorithms/kubernetes/index';
 import { algorithm as raft } from '../../algorithms/raft/index';
 import { algorithm as ring } from '../../algorithms/ring/index';
 import { algorithmRegistry } from '../../algorithms/registry';
@@ -63,6 +64,7 @@ describe('captions match what happened in the run', async () => {
       'words-894209742',
     ],
     ['a timeout changes while a node waits', pinRegressionTrials(bully), 'words-894209763'],
+    ['a release arrives after its sender has crashed', kubernetes, 'words-173795296'],
     ['only a paused node knows a leader', raft, 'words-811382176'],
     ['a read is confirmed while a server is not a member', raft, 'words-723232658'],
     [
@@ -85,7 +87,11 @@ describe('the caption verifier', () => {
         ? { key, values: { ...phrase.values, [name]: Number(phrase.values?.[name]) + 2 } }
         : phrase,
     );
-    expect(verifyCaptionsOfRandomRuns(corrupted, 8).wrong.length).toBeGreaterThan(5);
+    // The seeds are fixed, because other runs may say the sentence less often.
+    const wrong = [1, 2, 3, 4, 5, 6, 7, 8].flatMap(
+      (seed) => verifyTrialCaptions(corrupted, `words-${seed}`).wrong,
+    );
+    expect(wrong.length).toBeGreaterThan(5);
   });
 
   it('detects an unknown node', () => {

@@ -63,6 +63,8 @@ export function findHeldLease(world: WorldView): BlockingLease | null {
     of,
     isOld: up && !isHolderProcess,
     until: getEarliestTakeover(of, world),
+    // The holder may have released the lease just before it crashed.
+    ...(!isHolderProcess && { endedBy: 'Update' }),
   };
 }
 
