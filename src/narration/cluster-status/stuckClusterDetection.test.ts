@@ -37,6 +37,18 @@ describe('findDeadEnd', () => {
       expect(findWhyRunIsStuck(run.runUntil(us))).toBeNull();
   });
 
+  it('does not call a node stranded before its first step after a restart', () => {
+    const commands: Command[] = [
+      { atMs: 500, do: 'crash', node: ['n2', 'n3'] },
+      { atMs: 600, do: 'restart', node: ['n2', 'n3'] },
+    ];
+    const scenario = createTestScenario(ring, { commands, params: { restartMs: null } });
+    const run = new RecordedRun(scenario, ring).runUntil(599_999);
+    while (run.kernel.nextUs() === 600_000 && run.kernel.step())
+      expect(findWhyRunIsStuck(run)).toBeNull();
+    expect(run.trace.kind(run.trace.length - 1)).toBe('restart');
+  });
+
   it('offers to restart the last crashed node when the majority is lost', () => {
     const run = createRun([CRASH('n5'), CRASH('n2'), CRASH('n4')]).runUntil(1.5e6);
     const end = findWhyRunIsStuck(run);

@@ -153,7 +153,9 @@ function findStrandedNodes(run: RunView): StuckClusterDiagnosis | null {
   const { stranded, explainSplitBrain } = run.algorithm.presentation;
   const leaders = listClaimants(run);
   const [leader, other] = leaders;
+  // Between a restart and its first step, a node has no role.
   const isQuiet = (): boolean =>
+    world.ids.map(world.node).every(({ up, role }) => !up || role !== '') &&
     run.flights().every(({ message }) => isRoutineMessage(run.algorithm, message));
   if (leader === undefined) return null;
   if (other === undefined) return stranded && isQuiet() ? stranded(world, leader) : null;
