@@ -167,10 +167,13 @@ function run(
     while ((kernel.nextUs() ?? Infinity) <= us && kernel.step()) judge();
   };
   for (const one of manualActions.toSorted((a, b) => a.atMs - b.atMs)) {
+    // Looking ahead has side effects, so a placeholder stops it at the action's time.
+    const placeholder = buildCommandSpec({ atMs: one.atMs, do: 'heal' }, commands.length);
+    kernel.setCommands([...commands, placeholder]);
     to(one.atMs * 1000 - 1);
     const command = toCommand(kernel, one);
-    if (command === null) continue;
-    commands = [...commands, buildCommandSpec({ atMs: one.atMs, ...command }, commands.length)];
+    if (command !== null)
+      commands = [...commands, buildCommandSpec({ atMs: one.atMs, ...command }, commands.length)];
     kernel.setCommands(commands);
   }
   to(2_000_000);
