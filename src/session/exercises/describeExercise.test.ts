@@ -90,6 +90,16 @@ it("states terms, votes and an initial leader's heartbeat", async () => {
   ]);
 });
 
+const playTimeoutUnderLeader = (algorithm: string, params: object, atMs: number, node: unknown) =>
+  play({
+    algorithm,
+    params,
+    timing: 'textbook',
+    nodes: [1, 2, 3],
+    initial: { leader: 1 },
+    commands: [{ atMs, do: 'timeout', node }],
+  });
+
 it.each([
   ['raft', {}, [1], []],
   ['raft', {}, [1, 2, 3], ['2', '3']],
@@ -99,14 +109,7 @@ it.each([
 ])(
   'states only an election that runs: %s %j, with leader 1 and timeouts at %j',
   async (algorithm, params, node, initiators) => {
-    const run = await play({
-      algorithm,
-      params,
-      timing: 'textbook',
-      nodes: [1, 2, 3],
-      initial: { leader: 1 },
-      commands: [{ atMs: 0, do: 'timeout', node }],
-    });
+    const run = await playTimeoutUnderLeader(algorithm, params, 0, node);
     expect(listInitiators(run)).toEqual(initiators);
     const question = formatDefaultQuestion(run.scenario, run.algorithm);
     for (const text of [describeExercise(run, algorithm)[1]!, question])
@@ -122,14 +125,7 @@ it.each([
 ])(
   'states a later election only if it runs: %s %j, with leader 1 and a timeout at %i',
   async (algorithm, params, node, sentence) => {
-    const run = await play({
-      algorithm,
-      params,
-      timing: 'textbook',
-      nodes: [1, 2, 3],
-      initial: { leader: 1 },
-      commands: [{ atMs: 3, do: 'timeout', node }],
-    });
+    const run = await playTimeoutUnderLeader(algorithm, params, 3, node);
     expect(describeExercise(run, algorithm)[1]).toContain(sentence);
   },
 );
