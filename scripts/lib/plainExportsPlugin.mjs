@@ -1,5 +1,5 @@
 /**
- * Speeds up the unit tests by about a tenth. Vitest turns each use of an import into a getter call on a hash table,
+ * Speeds up the unit tests. Vitest turns each use of an import into a getter call on a hash table,
  * which V8 cannot inline. Once a module has run, this replaces its getters with their values.
  */
 const REPLACE_GETTERS = `
