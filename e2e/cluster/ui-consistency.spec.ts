@@ -149,12 +149,12 @@ async function findMismatchesInRun(conclave: ConclavePage, seed: number) {
     expect(readAllUiClaims(snapshot), randomRun.name).not.toEqual([]);
     mismatches.push(...(await findPausedMismatches(page, randomRun, snapshot)));
     // Each sample starts with the panel that the previous one ended with.
-    const isOverview = await overview.leader.isVisible();
+    const isOverview = await overview.content.isVisible();
     mismatches.push(
       ...(await findPausedMismatches(page, randomRun, await captureWithSteps(conclave))),
     );
     await conclave.openPanel(isOverview ? 'Node' : 'Overview');
-    await expect(overview.leader).toBeVisible({ visible: !isOverview });
+    await expect(overview.content).toBeVisible({ visible: !isOverview });
     mismatches.push(
       ...(await findPausedMismatches(page, randomRun, await capturePageSnapshot(page))),
     );
