@@ -287,9 +287,17 @@ const ACCEPTANCE_TYPES: ReadonlySet<string> = new Set([
   'ProposeReply',
   'HaltReply',
   'FOLLOWERINFO',
+  'RENEW_ACK',
   'ACKEPOCH',
   'ACK',
 ]);
+
+/** Chubby's master counts again in each renewal. Its first round only announces the win. */
+const startsCount = (effect: Step['effects'][number]): boolean =>
+  effect.do === 'attempt' ||
+  (effect.do === 'send' &&
+    getBaseType(effect.message) === 'RENEW' &&
+    Number(effect.message['round']) > 1);
 
 /**
  * Records the replies that each node received, to check that every drawn vote has actually arrived.
@@ -312,14 +320,12 @@ export class ReceivedVoteLog {
     this.seen = event.number;
     const says = message === null || after === null ? null : classifyVoteReply(message);
     if (says !== null) this.heard.push({ event: event.number, way: `${from}>${node}`, says });
-    if (effects.some((effect) => effect.do === 'attempt')) {
-      this.asked.push({ event: event.number, node });
-    }
+    if (effects.some(startsCount)) this.asked.push({ event: event.number, node });
   }
 
   /**
    * True if `node` received this reply from `voter` between the start of its latest election
-   * attempt and event number `events`.
+   * attempt or renewal and event number `events`.
    */
   has(events: number, voter: NodeId, node: NodeId, says: 'yes' | 'no'): boolean {
     const began = this.asked.findLast((one) => one.node === node && one.event < events);
