@@ -15,6 +15,7 @@ import {
   getCenter,
   getPageOverflow,
   getRight,
+  waitForPaint,
 } from '../support/geometry';
 import { TouchInput } from '../support/gestures';
 import { findSmallOrOffscreenControls, measureCluster } from '../support/layoutChecks';
@@ -215,6 +216,7 @@ test.describe('on a phone', () => {
         await expect(conclave.notices).toContainText('already up');
         expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
         await closeNotices(conclave);
+        await waitForPaint(page);
         expect(await findSmallOrOffscreenControls(page, 44)).toEqual([]);
 
         // A tap just outside a node's circle must select the node, even though messages pass there.
