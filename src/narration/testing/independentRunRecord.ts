@@ -205,8 +205,8 @@ interface RaftServerState {
 }
 
 /**
- * Returns the voters according to the leader with the newest term or, if there is no leader, the
- * live server with the most up-to-date log.
+ * Returns the voters according to the leader with the newest term or, if there is no leader or a
+ * log has an entry of a later term, the live server with the most up-to-date log.
  */
 function getEffectiveVoters(world: WorldView): ClusterSnapshot['voters'] {
   const live = world.candidates.filter((id) => world.node(id).up);
@@ -215,11 +215,16 @@ function getEffectiveVoters(world: WorldView): ClusterSnapshot['voters'] {
     ...(world.node(id).state as unknown as RaftServerState),
   }));
   if (servers.some(({ members }) => members?.voters === undefined)) return null;
-  const leaders = servers.filter(({ role }) => role === 'leader');
-  const rank = ({ stable }: RaftServerState): readonly [number, number] =>
+  const lastTermOf = ({ stable }: RaftServerState): number =>
+    stable.log.chunks.at(-1)?.at(-1)?.term ?? 0;
+  const newestTerm = Math.max(...servers.map(lastTermOf));
+  const leaders = servers.filter(
+    ({ role, stable }) => role === 'leader' && stable.currentTerm >= newestTerm,
+  );
+  const rank = (server: RaftServerState): readonly [number, number] =>
     leaders.length > 0
-      ? [stable.currentTerm, 0]
-      : [stable.log.chunks.at(-1)?.at(-1)?.term ?? 0, stable.log.length];
+      ? [server.stable.currentTerm, 0]
+      : [lastTermOf(server), server.stable.log.length];
   const [best] = [...(leaders.length > 0 ? leaders : servers)].sort((a, b) => {
     const [first, second] = [rank(a), rank(b)];
     return second[0] - first[0] || second[1] - first[1];

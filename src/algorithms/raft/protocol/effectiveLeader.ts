@@ -10,37 +10,22 @@ import type { ActiveConfiguration, RaftState } from './types';
 const getState = (world: WorldView, node: NodeId): RaftState => world.node(node).state as RaftState;
 
 /**
- * Returns the running server with the most up-to-date log. While there is no leader, that server
- * determines the cluster's membership.
+ * Returns the cluster's current membership, taken from the running server with the most up-to-date
+ * log. A leader's log is the newest of its term, even before it has an entry of that term.
  */
-function findMostUpToDateServer(world: WorldView): NodeId | null {
-  let best: NodeId | null = null;
+export function getCurrentConfiguration(world: WorldView): ActiveConfiguration | null {
+  let best: ActiveConfiguration | null = null;
   let bestTerm = -1;
   let bestLength = -1;
   for (const id of world.candidates) {
     if (!world.node(id).up) continue; // A crashed server is skipped: it reads its log only when it restarts.
-    const { log } = getState(world, id).stable;
-    const term = getLastTerm(log);
-    if (term < bestTerm || (term === bestTerm && log.length <= bestLength)) continue;
-    [best, bestTerm, bestLength] = [id, term, log.length];
+    const { role, stable, members } = getState(world, id);
+    const term = role === 'leader' ? stable.currentTerm : getLastTerm(stable.log);
+    const length = role === 'leader' ? Infinity : stable.log.length;
+    if (term < bestTerm || (term === bestTerm && length <= bestLength)) continue;
+    [best, bestTerm, bestLength] = [members, term, length];
   }
   return best;
-}
-
-/**
- * Returns the cluster's current membership, taken from the leader with the highest term. Without a
- * leader, it is taken from the server with the most up-to-date log.
- */
-export function getCurrentConfiguration(world: WorldView): ActiveConfiguration | null {
-  let leader: NodeId | null = null;
-  let highestTerm = -1;
-  for (const id of world.candidates) {
-    const { role, stable } = getState(world, id);
-    if (role !== 'leader' || stable.currentTerm <= highestTerm || !world.node(id).up) continue;
-    [leader, highestTerm] = [id, stable.currentTerm];
-  }
-  const node = leader ?? findMostUpToDateServer(world);
-  return node === null ? null : getState(world, node).members;
 }
 
 export function getVoterGroups(world: WorldView, node: NodeId | null): VoterGroups | null {

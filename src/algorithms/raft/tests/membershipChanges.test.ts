@@ -14,6 +14,7 @@ import {
 import { runRaftScenario } from './runScenario';
 import type { RaftTestRun } from './runScenario';
 import { describeUnusualStatus } from '../presentation/status';
+import { getVoterGroups } from '../protocol/effectiveLeader';
 
 function put(atMs: number): Command {
   return { atMs, do: 'request', node: 'n1', op: { put: ['x', `${atMs}`] } };
@@ -243,4 +244,17 @@ it('explains that reads wait for a write when the leader has no entry from its t
     commands: [{ atMs: 100, do: 'request', node: 'n1', op: { get: 'x' } }],
   });
   expect(findCaption(runAndCheck(scenario))).toBe('under.reading');
+});
+
+it('takes the voters from the newest log, not from a stale leader', () => {
+  const scenario = createMembershipTestScenario(5, 5, [
+    { atMs: 100, do: 'partition', groups: [['n1'], ['rest']] },
+    { atMs: 110, do: 'timeout', node: 'n2' },
+    { atMs: 150, do: 'request', node: 'n2', op: { put: ['x', '2'] } },
+    createActionCommand(200, 'remove', 'n5', 'n2'),
+    { atMs: 300, do: 'crash', node: 'n2' },
+  ]);
+  const run = runAndCheck(scenario, 310);
+  expect(run.in('leader')).toEqual(['n1']);
+  expect(getVoterGroups(run.kernel.view, null)).toEqual([['n1', 'n2', 'n3', 'n4']]);
 });
