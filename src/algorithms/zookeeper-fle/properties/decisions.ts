@@ -23,12 +23,8 @@ function isBetterVote(a: Vote, b: Vote, rank: Rank): boolean {
   return rank(a.leader) > rank(b.leader);
 }
 
-function getVotesOfLookingServers(votes: Votes, all: readonly NodeId[]): readonly ReceivedVote[] {
-  return all.flatMap((id) => {
-    const vote = getOwnProperty(votes, id);
-    return vote?.state === 'LOOKING' ? [vote] : [];
-  });
-}
+const getVotesOfLookingServers = (votes: Votes): readonly ReceivedVote[] =>
+  Object.values(votes).filter(({ state }) => state === 'LOOKING');
 
 function getNotification(step: Step): VoteNotification | null {
   const { event, message } = step;
@@ -57,7 +53,7 @@ function getInitialVote({ node, before }: Transition): Vote {
 function checkDecision(transition: Transition, all: readonly NodeId[], rank: Rank): Outcome {
   const { node, before, after } = transition;
   const { vote, round, recvset } = before;
-  const known = getVotesOfLookingServers(recvset, all);
+  const known = getVotesOfLookingServers(recvset);
   // Count the servers that support this vote. A server that already follows a leader counts too, if
   // every field of its vote matches.
   const count = all.filter((id) => {
@@ -87,7 +83,7 @@ export const electedByQuorum = defineProperty({
     if (transition === null) return true;
     const { node, after } = transition;
     if (after.state === 'LOOKING') {
-      const old = getVotesOfLookingServers(after.recvset, candidates).find(
+      const old = getVotesOfLookingServers(after.recvset).find(
         ({ round }) => round !== after.round,
       );
       if (old === undefined) return true;
