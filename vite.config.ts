@@ -14,6 +14,7 @@ import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
 import { createPlainExportsPlugin } from './scripts/lib/plainExportsPlugin.mjs';
 import { createPythonPlugin } from './scripts/lib/pythonPlugin.mjs';
 import { createPrecomputePlugin } from './scripts/lib/precompute.mjs';
+import { BUSY_MACHINE_NODE_FLAGS } from './scripts/lib/project.mjs';
 import { createScormPlugins } from './scripts/lib/scormBuild.mjs';
 import { createServiceWorkerPlugin } from './scripts/lib/serviceWorkerBuild.mjs';
 import { createSingleFilePlugin } from './scripts/lib/singleFileBuild.mjs';
@@ -100,6 +101,9 @@ const CHUNK_GROUPS = [
     test: /catalog[\\/]syllabus|thumbnails[\\/]Thumbnail|classifyScenario|algorithmCatalog/,
   },
   { name: 'links', test: /runLinkAndFileCodec/ },
+  { name: 'share-url', test: /lib[\\/]shareUrl/ },
+  { name: 'drafts', test: /drafts[\\/]scenarioAutosave/ },
+  { name: 'my-scenarios', test: /my-scenarios[\\/]MyScenarios/ },
   // What the default run needs. It includes the helpers that most algorithms use.
   {
     name: 'default-run',
@@ -150,14 +154,7 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     css: { include: [/\.css\?raw$/] },
     // Test files share two processes and their module cache, so a test must restore any global state that it changes.
     pool: 'forks',
-    // The two keep every core busy, so collect garbage rarely and without helper threads.
-    execArgv: [
-      '--min-semi-space-size=64',
-      '--max-semi-space-size=64',
-      '--initial-old-space-size=1500',
-      '--single-threaded-gc',
-      '--no-flush-bytecode',
-    ],
+    execArgv: BUSY_MACHINE_NODE_FLAGS,
     isolate: false,
     maxWorkers: 2,
     sequence: { sequencer: SlowestFirstSequencer },

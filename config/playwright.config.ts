@@ -32,6 +32,10 @@ const SHORT_LIVED_PAGE_ARGS = [
   `--js-flags=${V8_FLAGS.join(' ')}`,
   '--process-per-site',
   '--v8-cache-options=none',
+  // Painting competes with the other worker, so use fewer processes and threads for it.
+  '--in-process-gpu',
+  '--num-raster-threads=1',
+  '--disable-lcd-text',
 ];
 
 const TESTS: Config = {

@@ -150,6 +150,26 @@ export function runNode(args, options) {
   return runCommand(process.execPath, args, options);
 }
 
+/** The tests keep every core busy, so they collect garbage rarely and without helper threads. */
+export const BUSY_MACHINE_NODE_FLAGS = [
+  '--min-semi-space-size=64',
+  '--max-semi-space-size=64',
+  '--initial-old-space-size=1500',
+  '--single-threaded-gc',
+  '--no-flush-bytecode',
+];
+
+/**
+ * Runs a test stage with less frequent garbage collection. `GOGC` sets it for the type checker and the linter's type
+ * rules, which are written in Go.
+ * @param {string[]} args
+ * @param {RunOptions} [options]
+ */
+export function runOnBusyMachine(args, options = {}) {
+  const env = { GOGC: '400', ...options.env };
+  return runNode([...BUSY_MACHINE_NODE_FLAGS, ...args], { ...options, env });
+}
+
 /**
  * Checks whether `port` is free on loopback. Port 0 picks any free port.
  * @param {number} port

@@ -1,7 +1,7 @@
 /** Runs the stages of a test script, and prints the result and duration of each. A failure does not stop later stages. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { ROOT, runNode } from './project.mjs';
+import { ROOT, runOnBusyMachine } from './project.mjs';
 
 /**
  * @typedef {'quick' | 'full' | 'all'} TestSet the tests without the tag `full`, those with it, or both
@@ -18,7 +18,7 @@ import { ROOT, runNode } from './project.mjs';
  * @returns {Stage}
  */
 export function createNodeStage(name, ...command) {
-  return { name, run: () => runNode(command) };
+  return { name, run: () => runOnBusyMachine(command) };
 }
 
 /**

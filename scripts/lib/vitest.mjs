@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureParallel } from './gnuParallel.mjs';
-import { ROOT, runNode, resolveTool } from './project.mjs';
+import { ROOT, runOnBusyMachine, resolveTool } from './project.mjs';
 
 /** A deep run multiplies the work of the quick tests too. */
 const SET_ARGS = {
@@ -20,7 +20,7 @@ export async function runUnitTests(set, files = []) {
   if (set !== 'quick') await ensureParallel();
   const report = join(ROOT, `test-results/unit-${set}.json`);
   rmSync(report, { force: true });
-  const result = await runNode(
+  const result = await runOnBusyMachine(
     [
       resolveTool('vitest/vitest.mjs'),
       'run',
