@@ -8,17 +8,10 @@ import { hasRounds } from '../rounds/rounds';
 import { getRunHistory } from '../runHistoryIndex';
 import { createEventCache } from './eventCache';
 import { identify } from './identifySentence';
+import { describeTraffic } from './traffic';
 
 /** The search for an earlier attempt passes at most this many notable events. */
 const MAX_SEARCHED_EVENTS = 200;
-
-/** Names what an event received and sent, without a replay. */
-function describeTraffic({ trace }: RunView, event: number): string {
-  const { message, timer, sends } = trace.event(event);
-  const sent = Array.from({ length: sends[1] - sends[0] }, (_, at) => sends[0] + at);
-  const messages = [...(message === null ? [] : [message]), ...sent].map((one) => trace.sent(one));
-  return [timer?.name, ...messages.map(({ type, from, to }) => `${type} ${from} ${to}`)].join();
-}
 
 const getSentence = createEventCache((run, event) => identify(run, describeEvent(run, event)));
 

@@ -164,3 +164,20 @@ it('replays no more events for the last steps of a long run than of a short one'
   }
   expect(await countReplays(60)).toBeLessThan(2 * (await countReplays(2)));
 });
+
+it('replays only the first heartbeats of a quiet stretch', async () => {
+  async function countReplays(untilMs: number): Promise<number> {
+    const run = await runScenarioDocument({ algorithm: 'raft', nodes: 5, untilMs });
+    const replay = vi.spyOn(run, 'step');
+    listStops(run);
+    return replay.mock.calls.length;
+  }
+  expect(await countReplays(20_000)).toBe(await countReplays(3000));
+});
+
+it("tells a slow timer's first step after many heartbeats", async () => {
+  const params = { variant: 'majority', checkEveryMs: 4000 };
+  const scenario = { algorithm: 'successor-watch', nodes: 3, params, untilMs: 5000 };
+  const stops = listStops(await runScenarioDocument(scenario));
+  expect(stops.map(({ us }) => us)).toContain(4_000_000);
+});

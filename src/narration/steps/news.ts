@@ -17,6 +17,7 @@ import { createNarrationPhrase } from '../phraseFormat';
 import { getRunHistory } from '../runHistoryIndex';
 import { getChapters, isToldInRounds } from './chapters';
 import { identify } from './identifySentence';
+import { repeatsRoutine } from './traffic';
 
 /**
  * Most important first. A `fault` is any command that changes the cluster, and an `outcome` a change
@@ -173,8 +174,9 @@ function appendNews(run: RunView, chapter: number, from: number, end: number, ne
   };
   for (let event = findCandidate(from); event < end; event = findCandidate(event + 1)) {
     const here = keyEvents.get(event + 1)?.toSorted((a, b) => b.priority - a.priority) ?? [];
+    const isRepeat = repeatsRoutine(run, event, news.at(-1)?.event ?? start);
     // The picture is incomplete until every node has started.
-    const mayBeStep = here.length > 0 || trace.kind(event) !== 'start';
+    const mayBeStep = here.length > 0 || !(isRepeat || trace.kind(event) === 'start');
     const step = mayBeStep ? tellStep(run, event, told, everTold, news) : null;
     const other = here.length > 0 ? null : tellReturn(run, event);
     const own = step ?? other ?? tellLateArrival(run, event, delayed);
