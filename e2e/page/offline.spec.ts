@@ -15,9 +15,9 @@ import {
   CACHING_TIMEOUT_MS,
   deployNewVersion,
   getSiteUrl,
-  isNewVersionCached,
   NEW_SCENARIO,
   visit,
+  waitForNewWorker,
 } from '../support/deployments';
 import { test } from '../support/testServers';
 import { expect, FULL, PAUSED } from '../support/playwrightFixtures';
@@ -76,7 +76,7 @@ test(
     await expect(old.notices).toContainText('A new version of Conclave is available', {
       timeout: CACHING_TIMEOUT_MS,
     });
-    await expect.poll(() => isNewVersionCached(second), { timeout: CACHING_TIMEOUT_MS }).toBe(true);
+    await waitForNewWorker(second);
     expect(await second.evaluate(() => caches.keys())).not.toContain(choice);
     expect(await askAsOldPage(page, 'isThereNewer')).toBe('newer');
     expect(await askAsOldPage(page, 'take')).toBe('taken');

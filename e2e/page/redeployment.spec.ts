@@ -4,9 +4,9 @@ import {
   CACHING_TIMEOUT_MS,
   deployNewVersion,
   getSiteUrl,
-  isNewVersionCached,
   NEW_SCENARIO,
   visit,
+  waitForNewWorker,
 } from '../support/deployments';
 import { expect, FULL } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
@@ -54,7 +54,7 @@ test(
     await page.goto(`${getSiteUrl(site)}#code`);
     await expectNewVersion(page);
     await expect(new ProgramEditorPage(page).code).toBeVisible(SLOW);
-    await expect.poll(() => isNewVersionCached(page), SLOW).toBe(true);
+    await waitForNewWorker(page);
     site.override(/^/, 503);
     await page.reload();
     await expectNewVersion(page);
@@ -74,7 +74,7 @@ test(
     await page.goto(`${getSiteUrl(site)}#scenario=${NEW_SCENARIO}`);
     await expectNewVersion(page);
     await expect(conclave.nodes.first()).toBeVisible();
-    await expect.poll(() => isNewVersionCached(page), SLOW).toBe(true);
+    await waitForNewWorker(page);
     site.override(/^/, 503);
     await page.goto('about:blank');
     await page.goto(`${getSiteUrl(site)}#code`);

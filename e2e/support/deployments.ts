@@ -52,10 +52,29 @@ export function deployNewVersion({ folder }: TestSite): void {
   }
 }
 
-/** True once the new build is available offline. Its service worker may still be waiting. */
-export const isNewVersionCached = (page: Page): Promise<boolean> =>
+const isNewVersionCached = (page: Page): Promise<boolean> =>
   page.evaluate(async () => {
     const { scope, installing } = await navigator.serviceWorker.ready;
     const cacheName = `conclave ${scope} new`;
     return !installing && (await caches.match('index.html', { cacheName })) !== undefined;
   });
+
+const isWorkerWaiting = (page: Page): Promise<boolean> =>
+  page.evaluate(async () => (await navigator.serviceWorker.ready).waiting !== null);
+
+/**
+ * Waits until the new build is available offline, and its service worker has replaced the old one.
+ * With a debugger attached, Chromium does not stop an idle worker. It stops it during the next page
+ * load instead, which then never finishes.
+ */
+export async function waitForNewWorker(page: Page): Promise<void> {
+  const slow = { timeout: CACHING_TIMEOUT_MS };
+  await expect.poll(() => isNewVersionCached(page), slow).toBe(true);
+  const session = await page.context().newCDPSession(page);
+  await session.send('ServiceWorker.enable');
+  await expect(async () => {
+    if (await isWorkerWaiting(page)) await session.send('ServiceWorker.stopAllWorkers');
+    expect(await isWorkerWaiting(page)).toBe(false);
+  }).toPass(slow);
+  await session.detach();
+}
