@@ -105,6 +105,14 @@ test(
     const lesson = new LessonPage(conclave);
     await lesson.startCourse();
     await expect(lesson.panel).toContainText('leader');
+
+    // A later version that is fully cached is served even before its service worker takes over.
+    await second.evaluate(
+      async (name) => (await caches.open(name)).put('index.html', new Response('Later version')),
+      `conclave ${getSiteUrl(site)} later`,
+    );
+    await second.reload();
+    await expect(second.locator('body')).toHaveText('Later version');
   },
 );
 
