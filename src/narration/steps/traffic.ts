@@ -2,7 +2,7 @@
 import type { RunView } from '../../session/types';
 import { createEventCache } from './eventCache';
 
-/** This many routine events in a row, for each node, show what the cluster's routine is. */
+/** The size of the sample of routine events that later events are compared with. */
 const SAMPLED_EVENTS_PER_NODE = 50;
 
 /** Names what an event received and sent. */
@@ -20,7 +20,10 @@ const sampleTrafficBefore = createEventCache((run, end) => {
   return new Set(Array.from({ length }, (_, back) => describeTraffic(run, end - 1 - back)));
 });
 
-/** True if the cluster has long been quiet since the event `since`, and this event's traffic is as usual. */
+/**
+ * True if the event's traffic already occurs in the sample. The sample starts at the last notable event, or at
+ * `since` if that is later. Events within the sample are never repeats.
+ */
 export function repeatsRoutine(run: RunView, event: number, since: number): boolean {
   const end = Math.max(since, run.trace.findNotable(event, -1)) + getSampleSize(run);
   return event >= end && sampleTrafficBefore(run, end).has(describeTraffic(run, event));
