@@ -136,13 +136,15 @@ describe('the steps', () => {
   });
 
   it('list no more futile attempts if the other side waits longer for the lock', async () => {
-    const countRetries = async (lockDelayMs: number) => {
+    const countRowsWhileWaiting = async (lockDelayMs: number) => {
       const more = { nodes: 3, seconds: 250, params: { lockDelayMs } };
       const lines = await readLog('consul', [cutOff(['leader'], 20_000)], more);
       expect(lines.at(-1)).toMatch(/^Outcome +Split brain/);
-      return lines.filter((line) => line.includes('retries')).length;
+      const granted = lines.findIndex((line) => line.includes('as lock holder'));
+      expect(granted).toBeGreaterThan(0);
+      return granted;
     };
-    expect(await countRetries(60_000)).toBe(await countRetries(15_000));
+    expect(await countRowsWhileWaiting(60_000)).toBe(await countRowsWhileWaiting(15_000));
   });
 
   it('list no vote without its request', async () => {
