@@ -376,6 +376,22 @@ describe('a caption has the numbers of the cards beside it', async () => {
     expect([...new Set(compared)]).toEqual(expect.arrayContaining(LOG_QUANTITIES));
   });
 
+  it.each([
+    ['confirmed', { initial: { leader: 'n1', logs: { n1: Array(100).fill(1) } } }],
+    [
+      'snapshot',
+      {
+        params: { snapshotAfter: 1 },
+        initial: { leader: 'n1', down: ['n5'] },
+        commands: [...write.commands, { atMs: 40, do: 'restart', node: 'n5' }],
+      },
+    ],
+  ])('a follower that catches up: %s', async (name, changes) => {
+    const { wrong, compared } = await compareNumbers([{ ...write, ...changes }]);
+    expect(wrong).toEqual([]);
+    expect(compared).toContain(name);
+  });
+
   it('but not if a duration, a term or an index is off by one', async () => {
     const planted = /(?<=from term |not term |index )\d+|\d+(?=(?:\.\d)?\sms)/g;
     const { wrong } = await compareNumbers(await loadLogScenarios(), (text) =>
