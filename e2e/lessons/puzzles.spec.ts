@@ -44,7 +44,7 @@ test('a win by mouse is replayed with the real rule', FULL, async ({ page }) => 
     await page.keyboard.press('ControlOrMeta+k');
     await page.getByRole('combobox').fill('n1');
     await expect(page.getByRole('option', { name: /^Crash n1/ })).toBeVisible();
-    await expect(page.getByRole('option', { name: /^(Pause|Cut off) n1/ })).toHaveCount(0);
+    await expect(page.getByRole('option', { name: /^(Pause|Isolate) n1/ })).toHaveCount(0);
     await page.keyboard.press('Escape');
     await expect(listMoves(page)).toHaveCount(4);
   });
