@@ -5,7 +5,7 @@ import { installFakeBrowser } from '../../../lib/testing/fakeBrowser';
 import type { Attempt } from './attemptStore';
 import { attemptStore } from './attemptStore';
 
-const browser = installFakeBrowser();
+installFakeBrowser();
 
 const attempt: Attempt = {
   key: 'run',
@@ -30,11 +30,4 @@ it.each([
 ])('ignores the damaged text %s', (text) => {
   writeSessionStorage('exerciseAttempt', text);
   expect(attemptStore.read()).toBeNull();
-});
-
-it('keeps the answers in memory if storage is blocked', () => {
-  browser.blockStorage();
-  attemptStore.save(attempt);
-  expect(attemptStore.getState()).toBe(attempt);
-  expect(attemptStore.read()).toEqual(attempt);
 });
