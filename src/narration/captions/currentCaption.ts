@@ -26,6 +26,11 @@ import type { Caption } from './runStepCaption';
 import { describeRunStep, summarizeStep } from './runStepCaption';
 import { describeEvent } from './stepCaptions';
 
+/** The characters that fit on three lines of a phone, measured with the widest text. A projector has the same limit. */
+export const MAX_NARROW_CAPTION_CHARS = 116;
+/** A presented step has the whole width, and a smaller font if it is long. */
+export const MAX_PRESENTED_STEP_CHARS = 150;
+
 /** Returns the step of the last event, without its later events, or null if that event is routine. */
 export function findStepOfLastEvent(run: RunView, options?: StepOptions): RunStep | null {
   const { event } = run.playhead;

@@ -6,6 +6,7 @@ import {
   findStepOfLastEvent,
   formatCaptionText,
   getCurrentCaption,
+  MAX_NARROW_CAPTION_CHARS,
 } from '../../../narration/captions/currentCaption';
 import type { StuckClusterDiagnosis } from '../../../narration/cluster-status/stuckClusterDetection';
 import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
@@ -23,12 +24,8 @@ import type { GuidedCaption } from '../../state/stores/guideTypes';
 import { describeLastStep } from './chapterEnd';
 import { getLateCaptions, needsLateCaption } from './lateCaptionLoader';
 
-/**
- * The number of characters that fit on two lines beside the next-step button, or three lines on a
- * phone. Measured with the widest text.
- */
+/** The number of characters that fit on two lines beside the next-step button, measured with the widest text. */
 const MAX_CHARS = 176;
-const MAX_CHARS_NARROW = 116;
 
 export interface CaptionContent extends GuidedCaption {
   readonly when: string;
@@ -79,7 +76,7 @@ function readSentence(app: App, maxChars: number, reservedChars: number): Captio
   const end = guide.hidesStuckWarning || isManual ? null : findWhyRunIsStuck(session);
   const silent = { when: '', end, aloud: true };
   const isNarrow = guide.isProjected || isSmallPage();
-  const layoutLimit = isNarrow ? MAX_CHARS_NARROW : MAX_CHARS;
+  const layoutLimit = isNarrow ? MAX_NARROW_CAPTION_CHARS : MAX_CHARS;
   const availableChars = Math.min(maxChars, layoutLimit) - stopped.length - reservedChars;
   const late = needsLateCaption(app)
     ? getLateCaptions()?.readLateCaption(app, say, availableChars)

@@ -6,7 +6,11 @@ import { takeSentences } from '../../../lib/wordLimit';
 import { findFirst } from '../../../lib/collections/findFirst';
 import type { Micros, TranslatablePhrase } from '../../../engine/protocol';
 import { getStatusAfter } from '../../../measure/statusHistory';
-import { describeStatus, formatCaptionText } from '../../../narration/captions/currentCaption';
+import {
+  describeStatus,
+  formatCaptionText,
+  MAX_PRESENTED_STEP_CHARS,
+} from '../../../narration/captions/currentCaption';
 import { describeInitialLeader } from '../../../narration/cluster-status/explainLeadershipStatus';
 import { findWhyRunIsStuck } from '../../../narration/cluster-status/stuckClusterDetection';
 import { KEY_EVENT_KINDS } from '../../../narration/key-events/keyEvent';
@@ -42,8 +46,6 @@ interface PresentedCaption extends Partial<Caption> {
   readonly prompt?: string;
 }
 
-/** A presented step has the whole width, and a smaller font if it is long. */
-const MAX_CAPTION_CHARS = 150;
 /** About two lines of a caption. */
 const MAX_OPENING_WORDS = 22;
 /** The class does not remember a sentence for longer than this many others. */
@@ -197,7 +199,10 @@ export function readPresentedCaption(app: App): GuidedCaption | undefined {
   const translate = createPhraseTranslator(i18next, session.algorithm);
   const say = (phrase: TranslatablePhrase): string => formatPhrase(phrase, translate);
   const caption = { more: null, us: null, keyEvent: null, ...presented };
-  return { text: prefix + formatCaptionText(session, caption, say, MAX_CAPTION_CHARS), prompt };
+  return {
+    text: prefix + formatCaptionText(session, caption, say, MAX_PRESENTED_STEP_CHARS),
+    prompt,
+  };
 }
 
 export const isPredicting = (app: App): boolean => listFreshFaults(app).length > 0;

@@ -5,7 +5,11 @@ import { getPlacedComments } from '../../../../comments/placeComments';
 import type { Stop } from '../../../../comments/stopTypes';
 import { describeOutcomeRow } from '../../../../export/steps/outcomeRows';
 import { RUN_START } from '../../../../measure/statusHistory';
-import { formatCaptionText } from '../../../../narration/captions/currentCaption';
+import {
+  formatCaptionText,
+  MAX_NARROW_CAPTION_CHARS,
+  MAX_PRESENTED_STEP_CHARS,
+} from '../../../../narration/captions/currentCaption';
 import { explainLeadershipStatus } from '../../../../narration/cluster-status/explainLeadershipStatus';
 import { formatPhrase } from '../../../../narration/phraseFormat';
 import { getRoundEndUs, getRoundNumber } from '../../../../narration/rounds/rounds';
@@ -44,23 +48,20 @@ type SceneTexts = Pick<SceneOutline, 'title' | 'caption'>;
 /** The `origin` of the scene that closes an exercise. */
 export const EXERCISE_ANSWER = 'answer';
 
-/** A caption is worded to fit its length. These are the lengths that Present has. */
-const MAX_CAPTION_CHARS = { round: 116, step: 150 };
-
 const createFormatter = (run: RunView) => (phrase: TranslatablePhrase) =>
   formatPhrase(phrase, createPhraseTranslator(i18next, run.algorithm));
 
 const toTitle = (text: string): string => truncateWithEllipsis(text, MAX_LABEL_CODE_POINTS - 1);
 
-/** Returns the texts of a step that has no comment. The playhead is at the step. */
+/** Returns the texts of a step that has no comment, worded as in Present. The playhead is at the step. */
 function describeStep(run: RunView, { step, caption }: Stop): SceneTexts {
   const say = createFormatter(run);
   const round = isToldInRounds(run)
-    ? getRoundCaption(run, say, true, MAX_CAPTION_CHARS.round)
+    ? getRoundCaption(run, say, true, MAX_NARROW_CAPTION_CHARS)
     : null;
   return {
     title: toTitle(formatRow(describeRow(run, step!))),
-    caption: round ?? formatCaptionText(run, caption!, say, MAX_CAPTION_CHARS.step),
+    caption: round ?? formatCaptionText(run, caption!, say, MAX_PRESENTED_STEP_CHARS),
   };
 }
 
