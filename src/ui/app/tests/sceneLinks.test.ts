@@ -1,6 +1,6 @@
 /** Tests that the URL names a lesson's scene, and that Back returns to it. */
 import { expect, it } from 'vitest';
-import { goToLessonScene } from '../../features/lesson/control/lessonController';
+import { goToLessonScene, restartLesson } from '../../features/lesson/control/lessonController';
 import { openLessonFromJsonText } from '../../features/lesson/control/openCatalogOrFileLesson';
 import { openLessonInstance } from '../../features/lesson/control/openLessonInstance';
 import type { HistoryEntry } from '../../state/context/routerTypes';
@@ -47,6 +47,29 @@ it('a link to a scene keeps the answers, and a plain link opens the saved scene'
   expect(getLessonStore(tab.app).getState().active).toMatchObject({ at: 1, tried: answered.tried });
   await tab.goTo(LINK);
   expect([getScene(tab), tab.urls().at(-1)]).toEqual([1, `${LINK}&scene=2`]);
+});
+
+it.each([
+  ['a link', LINK],
+  ['a host', '?lesson=week.json'],
+])('a finished lesson from %s reopens at its score, and can be started again', async (_, url) => {
+  const { length } = LESSON.scenes;
+  const finished = { id: 'file Walk', at: length, of: length, tried: { 6: true } };
+  lessonProgressStore.save({ places: [finished] });
+  const tab = await openTab(url);
+  expect(getScene(tab)).toBe(length);
+  expect(lessonProgressStore.getState().places).toMatchObject([finished]);
+  restartLesson(tab.app);
+  await settle();
+  expect([getScene(tab), getLessonStore(tab.app).getState().active?.tried]).toEqual([0, {}]);
+});
+
+it.each([
+  ['without answers', LESSON.scenes.length, {}],
+  ['that has lost scenes since', LESSON.scenes.length + 2, { 6: true }],
+])('a finished lesson %s reopens at its start', async (_, length, tried) => {
+  lessonProgressStore.save({ places: [{ id: 'file Walk', at: length, of: length, tried }] });
+  expect(getScene(await openTab(LINK))).toBe(0);
 });
 
 it('homework leaves the place and the answers of a lesson with the same title', async () => {

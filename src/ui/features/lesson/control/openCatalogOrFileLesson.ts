@@ -13,14 +13,15 @@ import { showNotice } from '../../../state/stores/noticeStore';
 import { restartLesson } from './lessonController';
 import { setLessonLocation } from './lessonMode';
 import { loadForLearner } from './openLessonInstance';
-import { lessonProgressStore } from '../../../state/stores/lessonProgress';
+import { isBuiltInLesson, lessonProgressStore } from '../../../state/stores/lessonProgress';
 import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
 import type { Commit } from '../../../state/context/routerTypes';
 import { showLoadError } from '../../../state/persistence/openRuns';
 
 /**
  * Loads a lesson with its saved answers, at the scene that the history entry or the link names.
- * Otherwise it opens at its saved position, or at its start if it is new, or is finished and chosen again.
+ * Otherwise it opens at its saved position, or at its start if it is new. A finished lesson starts
+ * again too, unless its last screen is the only place that shows its score.
  */
 async function loadAtSavedPosition(
   app: App,
@@ -52,7 +53,9 @@ async function loadAtSavedPosition(
     );
   // An instance has fewer scenes than its template if the template has pools.
   const sceneCount = progress?.key === undefined ? length : progress.of;
-  if (progress === undefined || (progress.at >= sceneCount && !isReturning))
+  const hasScore = progress?.of === sceneCount && Object.keys(progress.tried ?? {}).length > 0;
+  const keepsScore = hasScore && !isLecture && !isBuiltInLesson(id);
+  if (progress === undefined || (progress.at >= sceneCount && !isReturning && !keepsScore))
     return loadForLearner(app, loaded, { id, at: 0 });
   const commit = await loadForLearner(app, loaded, progress, progress.key);
   // A rehearsal or a second look leaves a place that the user may not want.
