@@ -50,13 +50,13 @@ const NO_ACTOR = 255;
 
 type Column = Float64Array | Int32Array | Uint32Array | Uint8Array;
 
-/** Columns double in size up to this length, and then grow by half to limit unused memory. */
+/** Columns double in size up to this length, and then grow by at least half. */
 const MAX_DOUBLING_LENGTH = 65_536;
+/** A burst of events says little about the rest of a run, so a forecast is trusted only this far. */
+const MAX_FORECAST_GROWTH = 16;
 
-function growColumn<C extends Column>(column: C): C {
-  const { length } = column;
-  const newLength = length < MAX_DOUBLING_LENGTH ? 2 * length : length + (length >> 1);
-  const resized = new (column.constructor as new (n: number) => C)(newLength);
+function growColumn<C extends Column>(column: C, length: number): C {
+  const resized = new (column.constructor as new (n: number) => C)(length);
   resized.set(column as never);
   return resized;
 }
@@ -100,12 +100,23 @@ export class Trace {
   /** Indices into `timers`, by timer key. Few timers share a key. */
   private readonly timerIds = new Map<string, number[]>();
 
-  constructor(private readonly ids: readonly NodeId[]) {}
+  /** `endUs` is the time at which the run will end, if that is known. */
+  constructor(
+    private readonly ids: readonly NodeId[],
+    private readonly endUs: Micros | null = null,
+  ) {}
+
+  /** Extrapolates to the end of the run, so that long columns are not copied again and again. */
+  private chooseLength(length: number, nowUs: Micros): number {
+    if (length < MAX_DOUBLING_LENGTH) return 2 * length;
+    const forecast = (1.05 * (this.endUs ?? 0)) / Math.max(1, nowUs);
+    return Math.ceil(length * Math.min(Math.max(1.5, forecast), MAX_FORECAST_GROWTH));
+  }
 
   /** Appends an event; `actor` is an index among all actors, or -1. */
   addEvent(us: Micros, kind: number, actor: number, ref: number): void {
     const at = this.length++;
-    if (at >= this.time.length) this.growEvents();
+    if (at >= this.time.length) this.growEvents(this.chooseLength(at, us));
     this.time[at] = us;
     this.kinds[at] = kind;
     this.actors[at] = actor < 0 ? NO_ACTOR : actor;
@@ -114,13 +125,13 @@ export class Trace {
     this.firstSend[at] = this.sends;
   }
 
-  private growEvents(): void {
-    this.time = growColumn(this.time);
-    this.kinds = growColumn(this.kinds);
-    this.actors = growColumn(this.actors);
-    this.refs = growColumn(this.refs);
-    this.notable = growColumn(this.notable);
-    this.firstSend = growColumn(this.firstSend);
+  private growEvents(length: number): void {
+    this.time = growColumn(this.time, length);
+    this.kinds = growColumn(this.kinds, length);
+    this.actors = growColumn(this.actors, length);
+    this.refs = growColumn(this.refs, length);
+    this.notable = growColumn(this.notable, length);
+    this.firstSend = growColumn(this.firstSend, length);
   }
 
   /** Returns the numeric ID under which the trace stores this timer. */
@@ -145,7 +156,7 @@ export class Trace {
     dueUs: Micros,
   ): void {
     const at = this.sends++;
-    if (at >= this.sendDue.length) this.growSends();
+    if (at >= this.sendDue.length) this.growSends(this.chooseLength(at, dueUs));
     let typeId = this.types.indexOf(type);
     if (typeId < 0) typeId = this.types.push(type) - 1;
     this.sendEvent[at] = this.length - 1;
@@ -160,17 +171,17 @@ export class Trace {
     this.sendFate[at] = 0;
   }
 
-  private growSends(): void {
-    this.sendEvent = growColumn(this.sendEvent);
-    this.sendFrom = growColumn(this.sendFrom);
-    this.sendTo = growColumn(this.sendTo);
-    this.sendType = growColumn(this.sendType);
-    this.sendNumber = growColumn(this.sendNumber);
-    this.sendCopy = growColumn(this.sendCopy);
-    this.sendElection = growColumn(this.sendElection);
-    this.sendDue = growColumn(this.sendDue);
-    this.sendEnd = growColumn(this.sendEnd);
-    this.sendFate = growColumn(this.sendFate);
+  private growSends(length: number): void {
+    this.sendEvent = growColumn(this.sendEvent, length);
+    this.sendFrom = growColumn(this.sendFrom, length);
+    this.sendTo = growColumn(this.sendTo, length);
+    this.sendType = growColumn(this.sendType, length);
+    this.sendNumber = growColumn(this.sendNumber, length);
+    this.sendCopy = growColumn(this.sendCopy, length);
+    this.sendElection = growColumn(this.sendElection, length);
+    this.sendDue = growColumn(this.sendDue, length);
+    this.sendEnd = growColumn(this.sendEnd, length);
+    this.sendFate = growColumn(this.sendFate, length);
   }
 
   markNotable(event: number): void {

@@ -99,7 +99,10 @@ export class RunRecorder {
     properties: readonly Property[],
   ) {
     this.kernel = new Kernel(spec);
-    this.trace = new Trace(spec.actors.map((actor) => actor.id));
+    this.trace = new Trace(
+      spec.actors.map((actor) => actor.id),
+      spec.untilUs,
+    );
     this.monitor = createPropertyMonitorForRun(spec, properties, this.trace);
     this.statuses = new StatusRecorder(spec.algorithm);
     this.kernel.observe({
