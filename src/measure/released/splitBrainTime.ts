@@ -20,12 +20,11 @@ export function findConcurrentRanges(
   named: readonly NodeId[] | null,
   endUs: Micros,
 ): readonly TimeSpan[] {
-  const edges = all
-    .filter(({ fromUs, toUs }) => fromUs < (toUs ?? endUs))
-    .flatMap(({ node, fromUs, toUs }) => [
-      { node, us: fromUs, change: 1 },
-      { node, us: toUs ?? endUs, change: -1 },
-    ]);
+  const edges: { readonly node: NodeId; readonly us: Micros; readonly change: number }[] = [];
+  for (const { node, fromUs, toUs } of all) {
+    if (fromUs < (toUs ?? endUs))
+      edges.push({ node, us: fromUs, change: 1 }, { node, us: toUs ?? endUs, change: -1 });
+  }
   edges.sort((a, b) => a.us - b.us);
   const holders = new Map<NodeId, number>();
   const spans: TimeSpan[] = [];

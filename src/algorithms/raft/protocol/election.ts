@@ -5,6 +5,7 @@
  */
 import type { NodeId } from '../../../engine/protocol';
 import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { withProperty } from '../../../lib/collections/withProperty';
 import { canCampaign, countVoters, getOtherVoters, isVoter } from './configuration';
 import { becomeLeader } from './leader';
 import { getLastIndex, getLastTerm, isUpToDate } from './log';
@@ -63,11 +64,8 @@ function campaign(s: RaftState, why: 'timeout' | 'preVoted' | 'told', ctx: Ctx):
   ctx.rule('E2');
   const { currentTerm: term } = s.stable;
   const voters = getOtherVoters(s, ctx);
-  const request = {
-    type: 'RequestVote',
-    ...describeCandidate(s, term, ctx),
-    ...(why === 'told' && { transfer: true }),
-  } as const;
+  const request = buildVoteRequest('RequestVote', s, term, ctx);
+  if (why === 'told') Object.assign(request, { transfer: true });
   for (const voter of voters) ctx.send(voter, request);
   // Vote requests may be sent before this disk write completes. That is safe because the node
   // handles no replies until its own vote is on disk.
@@ -76,8 +74,14 @@ function campaign(s: RaftState, why: 'timeout' | 'preVoted' | 'told', ctx: Ctx):
   if (voters.length === 0) ctx.send(ctx.self, { type: 'RequestVoteReply', term, granted: true });
 }
 
-function describeCandidate({ stable: { log } }: RaftState, term: number, ctx: Ctx): PreVote {
+function buildVoteRequest<Type extends 'RequestVote' | 'PreVote'>(
+  type: Type,
+  { stable: { log } }: RaftState,
+  term: number,
+  ctx: Ctx,
+): PreVote & { readonly type: Type } {
   return {
+    type,
     term,
     candidate: ctx.self,
     lastLogIndex: getLastIndex(log),
@@ -125,7 +129,7 @@ function startPreVote(s: RaftState, ctx: Ctx): void {
   becomePreCandidate(s, ctx);
   const term = s.stable.currentTerm + 1;
   const voters = getOtherVoters(s, ctx);
-  const request = { type: 'PreVote', ...describeCandidate(s, term, ctx) } as const;
+  const request = buildVoteRequest('PreVote', s, term, ctx);
   for (const voter of voters) ctx.send(voter, request);
   // A sole voter gets no replies, so it sends itself one.
   if (voters.length === 0) ctx.send(ctx.self, { type: 'PreVoteReply', term, granted: true });
@@ -212,7 +216,7 @@ function poll(
   ctx: MessageCtx,
 ): 'won' | 'lost' | 'pending' {
   const getVote = (voter: NodeId): boolean | undefined => getOwnProperty(s.votes, voter);
-  if (getVote(ctx.from) === undefined) s.votes = { ...s.votes, [ctx.from]: granted };
+  if (getVote(ctx.from) === undefined) s.votes = withProperty(s.votes, ctx.from, granted);
   const { have: yes, needed, voters } = countVoters(s.members, (id) => getVote(id) === true);
   const possible = countVoters(s.members, (id) => getVote(id) !== false);
   const no = possible.voters - possible.have;

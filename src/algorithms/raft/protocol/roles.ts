@@ -4,6 +4,7 @@
  * `adoptHigherTerm`, `stepDown` and `abandonElection`, which share `revertToFollower`.
  */
 import type { NodeId } from '../../../engine/protocol';
+import { withProperty } from '../../../lib/collections/withProperty';
 import { getFollowerRole } from './configuration';
 import { getEntry, getTermAt } from './log';
 import { EMPTY_LIST, EMPTY_MAP } from './state';
@@ -50,7 +51,7 @@ export function setKnownLeader(s: RaftState, leader: NodeId | null, ctx: Ctx): v
 
 export function becomePreCandidate(s: RaftState, ctx: Ctx): void {
   s.role = 'precandidate';
-  s.votes = { [ctx.self]: true };
+  s.votes = withProperty<boolean>(EMPTY_MAP, ctx.self, true);
   ctx.becomes('precandidate', 'timeout');
   if (s.leaderHint !== null) setKnownLeader(s, null, ctx);
   resetElectionTimer(s, ctx);
@@ -60,7 +61,7 @@ export function becomeCandidate(s: RaftState, why: string, ctx: Ctx): void {
   s.stable.currentTerm += 1;
   s.stable.votedFor = ctx.self;
   s.role = 'candidate';
-  s.votes = { [ctx.self]: true };
+  s.votes = withProperty<boolean>(EMPTY_MAP, ctx.self, true);
   ctx.becomes('candidate', why);
   ctx.attempt(s.stable.currentTerm);
   if (s.leaderHint !== null) setKnownLeader(s, null, ctx);
