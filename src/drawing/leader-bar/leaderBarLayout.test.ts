@@ -14,7 +14,7 @@ import {
 } from './leaderBarLayout';
 import type { KeyEventMarkerGroup, KeyEventMarker } from './leaderBarTypes';
 import type { BarSegment } from './statusBarLayout';
-import { layOutStatusBar } from './statusBarLayout';
+import { getBarEndUs, layOutStatusBar } from './statusBarLayout';
 
 const SECOND_US = 1_000_000;
 
@@ -58,6 +58,22 @@ const describeAll = (segments: readonly BarSegment[]) =>
   segments
     .toSorted((a, b) => a.x - b.x)
     .map(({ kind, nodes, x, shownWidth }) => `${kind} ${nodes} ${x}+${shownWidth}`);
+
+it('fills an exercise’s bar up to the marker, which is at the start of the shown round', async () => {
+  const run = await runScenarioDocument({
+    algorithm: 'raft',
+    nodes: 3,
+    timing: 'textbook',
+    commands: [{ atMs: 0, do: 'timeout', node: 'n1' }],
+  });
+  const ends = [999, 1999, 2999].map((us) => {
+    run.seekUs(us);
+    const { segments, headX } = layOutStatusBar(run, 10_000, 10_000);
+    const fillX = Math.max(...segments.map(({ x, shownWidth }) => x + shownWidth));
+    return [getBarEndUs(run, 10_000), fillX, headX];
+  });
+  expect(ends).toEqual([0, 1000, 2000].map((us) => [us, us, us]));
+});
 
 describe('time span', () => {
   it('doubles exactly when the run reaches its end', () => {

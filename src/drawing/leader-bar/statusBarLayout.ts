@@ -4,6 +4,7 @@ import { hasPrimary } from '../../measure/clusterStatus';
 import type { StatusInterval } from '../../measure/statusHistory';
 import { RUN_START, listStatusIntervals, mergeIntervals } from '../../measure/statusHistory';
 import { hasRounds } from '../../narration/rounds/rounds';
+import { getClockUs } from '../../session/clockTime';
 import type { RunView } from '../../session/types';
 
 export interface BarSegment {
@@ -32,6 +33,8 @@ export interface StatusBarLayout {
     readonly width: number;
     readonly count: number;
   }[];
+  /** The playhead's marker, which is inside the last segment once an exercise has ended. */
+  readonly headX: number;
   readonly leaderWord: 'leader' | 'primary';
 }
 
@@ -40,11 +43,11 @@ const MIN_STRIP_PX = 8;
 const CROWD_CELL_PX = 3;
 const MIN_CHANGES_IN_CROWD = 5;
 
-/** The bar ends at the playhead. Nothing changes after an exercise has ended, so its last status fills the rest. */
+/** The bar ends at the playhead's marker. Nothing changes after an exercise has ended, so its last status fills the rest. */
 export function getBarEndUs(run: RunView, spanUs: Micros): Micros {
   const isOver =
     hasRounds(run) && run.ended?.reason === 'quiet' && run.playhead.event >= run.frontier.event;
-  return isOver ? spanUs : Math.min(spanUs, run.playhead.us);
+  return isOver ? spanUs : Math.min(spanUs, getClockUs(run));
 }
 
 function findCrowds(segments: readonly BarSegment[]): StatusBarLayout['crowds'] {
@@ -111,6 +114,7 @@ export function layOutStatusBar(run: RunView, spanUs: Micros, widthPx: number): 
       .map((one) => place(one, one.working === null ? 'outage' : 'leader', one.stale))
       .filter(({ shownWidth }) => shownWidth > MIN_STRIP_PX),
     crowds,
+    headX: getClockUs(run) * scale,
     leaderWord: hasPrimary(run) ? 'primary' : 'leader',
   };
 }

@@ -11,6 +11,7 @@ const createOutage = (width: number): StatusBarLayout => ({
   strips: [],
   stale: [],
   crowds: [],
+  headX: width,
   leaderWord: 'leader',
 });
 

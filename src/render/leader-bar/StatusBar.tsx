@@ -65,6 +65,11 @@ export function StatusBar({
       : t('strip.during', { ...values, to: instant(toUs), span: duration(toUs - fromUs) });
   };
   const measure = (text: string): number => estimateTextWidth(text, fontPx, true) + 2 * PADDING;
+  // A label that the playhead's marker would cross starts after it.
+  const getLabelX = ({ x }: BarSegment, label: string): number =>
+    bar.headX < x + measure(label) - PADDING ? Math.max(x, bar.headX) : x;
+  const getLabelEnd = (segment: BarSegment, label: string): number =>
+    getLabelX(segment, label) + measure(label);
   const getLabel = (segment: BarSegment): string => {
     const brief = segment.kind === 'outage' ? t('strip.none') : formatFullList(segment.nodes);
     const status = describe(segment);
@@ -74,7 +79,8 @@ export function StatusBar({
         ? t('strip.until', { status, to: instant(segment.toUs) })
         : status;
     const labels = isBrief ? [brief] : [full, brief];
-    return labels.find((label) => measure(label) - PADDING <= segment.shownWidth) ?? '';
+    const end = segment.x + segment.shownWidth;
+    return labels.find((label) => getLabelEnd(segment, label) - PADDING <= end) ?? '';
   };
   const middle = y + height / 2;
   const text = { y: middle + 0.34 * fontPx, fontSize: fontPx };
@@ -84,7 +90,7 @@ export function StatusBar({
       count: stale.nodes.length,
     });
     const under = bar.segments.findLast(({ kind, x }) => kind === stale.kind && x <= stale.x);
-    const x = Math.max(stale.x, under ? under.x + measure(getLabel(under)) : 0);
+    const x = Math.max(stale.x, under ? getLabelEnd(under, getLabel(under)) : 0);
     const lineY = y + height - 2;
     return (
       <g key={stale.x} className={`strip__stale strip__stale--${stale.kind}`}>
@@ -131,18 +137,23 @@ export function StatusBar({
               <path key={fromUs} className="strip__wait" d={HOURGLASS_PATH} transform={transform} />
             );
           }
-          const hasIcon = kind === 'conflict' && shownWidth >= measure(label) + ICON_PX;
+          const hasIcon =
+            kind === 'conflict' && x + shownWidth >= getLabelEnd(segment, label) + ICON_PX;
           return (
             label !== '' && (
               <g key={fromUs}>
-                <text className={LABEL_CLASSES[kind]} x={x + PADDING} {...text}>
+                <text
+                  className={LABEL_CLASSES[kind]}
+                  x={getLabelX(segment, label) + PADDING}
+                  {...text}
+                >
                   {label}
                 </text>
                 {hasIcon && (
                   <path
                     className="strip__warning"
                     d={WARNING_PATH}
-                    transform={`translate(${x + measure(label) + 6} ${middle})`}
+                    transform={`translate(${getLabelEnd(segment, label) + 6} ${middle})`}
                   />
                 )}
               </g>
