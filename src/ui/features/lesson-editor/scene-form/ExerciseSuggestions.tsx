@@ -29,6 +29,12 @@ const INITIAL_QUESTION_COUNT = 3;
 const hidePlaceholders = (text: string): string =>
   text.replaceAll('{{endTime}}', 'the scene’s end').replaceAll(/\{\{(.*?)\}\}/g, 'the $1');
 
+/** Shows as much of the added question or task as fits, starting with its text. */
+function scrollToExercise(): void {
+  const form = document.querySelector('.scene__form [data-exercise]');
+  for (const part of [form, form?.firstElementChild]) part?.scrollIntoView({ block: 'nearest' });
+}
+
 interface Props {
   readonly scene: DraftScene;
   readonly preview: ScenePreviewResult | null;
@@ -99,7 +105,8 @@ function OfferList({ offers, heading, prefersComputed }: ListProps): ReactNode {
   const all = prefersComputed ? [...computed, ...choices] : [...choices, ...computed];
   const questions = showAll ? all : all.slice(0, INITIAL_QUESTION_COUNT);
   const tasks = showAll ? offers.tasks : offers.tasks.slice(0, prefersComputed ? 0 : 1);
-  const add = (change: DraftSceneChange): void => void addExercise(app, offers, change);
+  const add = (change: DraftSceneChange): void =>
+    void addExercise(app, offers, change).then(() => requestAnimationFrame(scrollToExercise));
   return (
     <>
       <div className="stack writing__ready" role="group" aria-labelledby={`${id}-ask`}>

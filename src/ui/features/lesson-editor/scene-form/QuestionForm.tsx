@@ -70,7 +70,7 @@ export function QuestionForm(props: Props): ReactNode {
     (one) => one === 'choice' || one === type || specs.some(({ spec }) => spec.type === one),
   );
   return (
-    <section className="stack indented">
+    <section className="stack indented" data-exercise>
       <LessonTextField
         label={t('writing.question')}
         value={ask.text}

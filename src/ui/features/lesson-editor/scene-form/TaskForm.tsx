@@ -59,7 +59,7 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
     updateDraftScene(scene, { task: next.length === 0 ? rest : { ...task, actions: next } });
   };
   return (
-    <section className="stack indented">
+    <section data-exercise className="stack indented">
       <LessonTextField
         label={t('writing.taskText')}
         value={text}
