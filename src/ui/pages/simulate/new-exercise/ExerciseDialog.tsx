@@ -59,6 +59,8 @@ registerUiTranslations(exerciseFormTexts);
 
 /** Problems appear after a pause in typing, so that "0-" on the way to "0-7" is not an error. */
 const PROBLEM_DELAY_MS = 900;
+/** A grid with longer logs needs the form's whole width. */
+const MAX_NARROW_LOG_ENTRIES = 7;
 const ACTIONS = ['start', 'answer', 'slides'] as const;
 const ACTION_LABELS = {
   start: 'exercise.start',
@@ -164,6 +166,8 @@ export function ExerciseDialog(): ReactNode {
         )
       : null;
   const hasGrid = GRID_KINDS.some((kind) => fields.includes(kind));
+  const hasNarrowGrid =
+    hasGrid && draft.rows.every(({ logs }) => logs.length <= MAX_NARROW_LOG_ENTRIES);
   return (
     <form
       ref={form}
@@ -185,19 +189,23 @@ export function ExerciseDialog(): ReactNode {
       {!(hasTopology && draft.topology === 'edges') && (
         <IdsField {...field} isRing={presentation?.layout === 'ring'} hasGrid={hasGrid} />
       )}
-      {hasGrid && <ServerGrid {...field} unit={presentation?.logs?.unit ?? 'term'} />}
-      {logsWarning !== null && (
-        <p className="callout" role="alert">
-          {logsWarning}
-        </p>
-      )}
-      {NODE_FIELDS.map((name) =>
-        fields.includes(name) ? (
-          <NodeListField key={name} {...field} field={name} />
-        ) : (
-          <FieldProblem key={name} field={name} problems={problems} />
-        ),
-      )}
+      <div className="exercise__servers" data-narrow-grid={hasNarrowGrid}>
+        {hasGrid && <ServerGrid {...field} unit={presentation?.logs?.unit ?? 'term'} />}
+        {logsWarning !== null && (
+          <p className="callout" role="alert">
+            {logsWarning}
+          </p>
+        )}
+        <div className="stack exercise__node-lists">
+          {NODE_FIELDS.map((name) =>
+            fields.includes(name) ? (
+              <NodeListField key={name} {...field} field={name} />
+            ) : (
+              <FieldProblem key={name} field={name} problems={problems} />
+            ),
+          )}
+        </div>
+      </div>
       <TwistFields {...field} algorithm={algorithm} />
       <KeptPartsField {...field} />
       <ChoiceField

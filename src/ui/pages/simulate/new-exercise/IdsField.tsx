@@ -39,7 +39,7 @@ export function IdsField(props: Props): ReactNode {
   }
   const hasPreview = parseIds(values.ids).ok;
   return (
-    <div className="exercise__row">
+    <div className="exercise__row exercise__row--ids">
       <ExerciseTextField
         label={t('exercise.ids')}
         hint={t('exercise.idsHint')}

@@ -55,7 +55,7 @@ export function TopologyFields(props: FieldProps & { readonly algorithm: Algorit
         }
       />
       <FieldProblem field="topology" problems={problems} />
-      <div className="exercise__row exercise__row--graph">
+      <div className="exercise__row exercise__row--graph" data-above-ids={!isEdgeList}>
         <ExerciseTextField
           multiline
           label={t('exercise.edges')}
