@@ -97,9 +97,11 @@ export function GuaranteesDialog(): ReactNode {
         </tbody>
       </table>
       <p className="note">{t('promises.key')}</p>
-      {sides.map((side) => (
-        <PropertyList key={side.name} side={side} />
-      ))}
+      <div className="row promises__claims">
+        {sides.map((side) => (
+          <PropertyList key={side.name} side={side} />
+        ))}
+      </div>
     </div>
   );
 }

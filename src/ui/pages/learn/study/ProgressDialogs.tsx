@@ -24,11 +24,13 @@ export function TransferDialog(): ReactNode {
   const [fragment] = useState(encodeProgressLink);
   const url = useShareUrl(fragment);
   return (
-    <div className="stack stack--loose share">
-      <p className="dialog__intro">{t('transfer.intro')}</p>
-      <p className="strong">{t('transfer.copy')}</p>
-      <LinkField address={url} />
-      <LinkReach />
+    <div className="row row--loose share transfer">
+      <div className="stack stack--loose">
+        <p className="dialog__intro">{t('transfer.intro')}</p>
+        <p className="strong">{t('transfer.copy')}</p>
+        <LinkField address={url} />
+        <LinkReach />
+      </div>
       <QrCode url={url} tooLong={t('transfer.tooLong')} />
     </div>
   );
