@@ -24,7 +24,7 @@ const SETTINGS: readonly Pick<Scenario, 'algorithm' | 'params' | 'network'>[] = 
 test('every switch is found quickly on the page', async ({ browser, page }) => {
   test.setTimeout(600_000);
   const conclave = new ConclavePage(page);
-  const button = page.getByRole('button', { name: /^Find a counterexample/ });
+  const button = page.getByRole('button', { name: /^Find a counterexample/, includeHidden: true });
   // The switches of other variants are listed without a button.
   const cards = conclave.dialog.getByRole('listitem').filter({ has: button });
   const times: number[] = [];
@@ -36,6 +36,7 @@ test('every switch is found quickly on the page', async ({ browser, page }) => {
       await expect(cards.first()).toBeVisible();
       count = await cards.count();
       const question = await cards.nth(index).getByRole('heading').innerText();
+      await cards.nth(index).locator('summary').click();
       const startMs = performance.now();
       await cards.nth(index).locator(button).click();
       await conclave.button('With the bug').waitFor({ timeout: 30_000 });

@@ -22,13 +22,18 @@ export class WhatIfPage {
     this.firstCheck = conclave.details.locator('.check').first();
   }
 
-  async switchOn(question: string): Promise<void> {
+  async openSwitch(question: string): Promise<void> {
     await this.conclave.chooseFromMenu('What if?');
+    await this.conclave.dialog.locator('summary', { hasText: question }).click();
+  }
+
+  async switchOn(question: string): Promise<void> {
+    await this.openSwitch(question);
     await this.conclave.button(`Switch on ${question}`).click();
   }
 
   async findCounterexample(question: string): Promise<void> {
-    await this.conclave.chooseFromMenu('What if?');
+    await this.openSwitch(question);
     await this.conclave.button(`Find a counterexample ${question}`).click();
   }
 }

@@ -7,7 +7,7 @@ export const whatIfTexts = {
   'whatIf.lesson': 'Lesson: Why every rule matters',
   'whatIf.none': '{{name}} has no deliberate bugs to switch on.',
   'whatIf.others': 'Algorithms with switches:',
-  'whatIf.moreOthers': 'More switches:',
+  'whatIf.moreOthers': 'Switches of other algorithms',
   'whatIf.open': 'Open {{name}} and show its switches',
   'whatIf.loading': 'Loading the switches…',
   'whatIf.failed': 'The switches could not be loaded. Check your connection and reload the page.',

@@ -1,5 +1,5 @@
 /** The "What if?" dialog lists the deliberate bugs that can be switched on in the open algorithm. */
-import type { ReactNode } from 'react';
+import type { ReactNode, SyntheticEvent } from 'react';
 import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
@@ -24,6 +24,13 @@ import './whatIfDialog.css';
 
 registerUiTranslations(whatIfTexts);
 
+/** Opening one disclosure closes the others. */
+const DISCLOSURE_GROUP = 'what-if';
+
+function scrollToOpened({ currentTarget }: SyntheticEvent<HTMLDetailsElement>): void {
+  if (currentTarget.open) currentTarget.scrollIntoView({ block: 'nearest' });
+}
+
 interface DialogProps {
   readonly onFindCounterexample: (app: App, bug: BugDescription) => void;
 }
@@ -42,13 +49,23 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
   );
   const others = entries.filter((one) => one.name !== name);
   const hasSwitches = others.length < entries.length;
+  const otherButtons = others.map((other) => (
+    <Button
+      key={other.id}
+      variant="outlined"
+      label={t('whatIf.open', { name: other.name })}
+      onPress={() => app.controls.edit(getOpeningSetup(other))}
+    >
+      {other.name}
+    </Button>
+  ));
   return (
-    <>
+    <div className="stack what-if">
       <p className="dialog__intro">{t(hasSwitches ? 'whatIf.intro' : 'whatIf.none', { name })}</p>
-      <div className="row">
+      <div className="row what-if__lesson">
         <p>{t('whatIf.lessonIntro')}</p>
         <Button
-          variant="outlined"
+          variant="link"
           onPress={() =>
             void app.modes.navigate({ kind: 'lesson', id: 'course/7-why-every-rule-matters' })
           }
@@ -57,20 +74,18 @@ export function WhatIfDialog(props: DialogProps): ReactNode {
         </Button>
       </div>
       {hasSwitches && <SwitchList key={id} app={app} algorithm={id} {...props} />}
-      <div className="row">
-        <p>{t(hasSwitches ? 'whatIf.moreOthers' : 'whatIf.others')}</p>
-        {others.map((other) => (
-          <Button
-            key={other.id}
-            variant="outlined"
-            label={t('whatIf.open', { name: other.name })}
-            onPress={() => app.controls.edit(getOpeningSetup(other))}
-          >
-            {other.name}
-          </Button>
-        ))}
-      </div>
-    </>
+      {hasSwitches ? (
+        <details className="disclosure" name={DISCLOSURE_GROUP} onToggle={scrollToOpened}>
+          <summary>{t('whatIf.moreOthers')}</summary>
+          <div className="row">{otherButtons}</div>
+        </details>
+      ) : (
+        <div className="row">
+          <p>{t('whatIf.others')}</p>
+          {otherButtons}
+        </div>
+      )}
+    </div>
   );
 }
 
@@ -86,7 +101,7 @@ function SwitchList(
   if (bugs === null) return <p>{t('whatIf.loading')}</p>;
   if (bugs === 'failed') return <p role="alert">{t('whatIf.failed')}</p>;
   return (
-    <ul className="stack stack--loose">
+    <ul>
       {bugs.map((bug) => (
         <SwitchCard key={bug.id} bug={bug} {...shared} />
       ))}
@@ -110,23 +125,29 @@ function SwitchCard(props: SwitchProps): ReactNode {
     .filter(([name, value]) => scenario.params?.[name] !== value)
     .map(([name, value]) => `${name} = ${JSON.stringify(value)}`);
   return (
-    <li className="card stack what-if__switch" data-on={isOn}>
-      <h3>{question}</h3>
-      <p>
-        {explanation}
-        {changedParams.length > 0 &&
-          ` ${t('whatIf.setsParams', { params: changedParams.join(', ') })}`}
-      </p>
-      <div className="row">
-        <p className="what-if__breaks">
-          <b>{t('whatIf.breaks')}</b> {t('whatIf.property', { consequence, property })}
-        </p>
-        {isApplicable ? (
-          <SwitchActions {...props} />
-        ) : (
-          <p>{t('whatIf.needsVariant', { variants: variants.join(', ') })}</p>
-        )}
-      </div>
+    <li className="what-if__switch" data-on={isOn}>
+      <details className="disclosure" name={DISCLOSURE_GROUP} open={isOn} onToggle={scrollToOpened}>
+        <summary>
+          <h3>{question}</h3>
+        </summary>
+        <div className="stack">
+          <p>
+            {explanation}
+            {changedParams.length > 0 &&
+              ` ${t('whatIf.setsParams', { params: changedParams.join(', ') })}`}
+          </p>
+          <div className="row">
+            <p className="what-if__breaks">
+              <b>{t('whatIf.breaks')}</b> {t('whatIf.property', { consequence, property })}
+            </p>
+            {isApplicable ? (
+              <SwitchActions {...props} />
+            ) : (
+              <p>{t('whatIf.needsVariant', { variants: variants.join(', ') })}</p>
+            )}
+          </div>
+        </div>
+      </details>
     </li>
   );
 }
