@@ -45,7 +45,7 @@ import {
 } from '../support/serviceTestSettings';
 import { RunSetup, SettingsDialog } from '../support/settingsPageObject';
 import { SharePage } from '../support/sharePageObject';
-import { ShortcutsDialog } from '../support/shortcutsPageObject';
+import { SHORTCUT_TABS, ShortcutsDialog } from '../support/shortcutsPageObject';
 import { StepsPage } from '../support/stepsPageObject';
 
 // With reduced motion, runs open paused and hold still while they are scanned.
@@ -76,7 +76,7 @@ test('every kind of cluster has no violations', FULL, async ({ page }) => {
     );
     await expectNoAxeViolations(page, kind);
   }
-  await expect((await new SettingsDialog(conclave).open()).workload).toBeVisible();
+  await expect((await new SettingsDialog(conclave).open('Cluster')).workload).toBeVisible();
   await expectNoAxeViolations(page, 'settings of a workload');
 });
 
@@ -132,6 +132,8 @@ test('the dialogs and the embedded view have no violations', FULL, async ({ page
     about: () => conclave.chooseFromMenu('About Conclave'),
     palette: () => new CommandPalettePage(conclave).open(),
     settings: () => new SettingsDialog(conclave).open(),
+    environment: () => new SettingsDialog(conclave).open('Environment'),
+    'what if': () => new WhatIfPage(conclave).openSwitch('What if a vote is not written to disk?'),
     network: async () => {
       await page.keyboard.press('a');
       await expect(new NetworkDialog(conclave).loss).toBeVisible();
@@ -148,6 +150,13 @@ test('the dialogs and the embedded view have no violations', FULL, async ({ page
     await page.keyboard.press('Escape');
     await expect(conclave.dialog).toHaveCount(0);
   }
+
+  await new ShortcutsDialog(conclave).open();
+  for (const tab of Object.keys(SHORTCUT_TABS).slice(1)) {
+    await conclave.openDialogTab(tab);
+    await expectNoAxeViolations(page, `shortcuts: ${tab}`);
+  }
+  await conclave.closeDialog();
 
   await share.open();
   const code = await share.readEmbedCode();

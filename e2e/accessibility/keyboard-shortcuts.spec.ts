@@ -22,7 +22,7 @@ import { expect, FULL, test } from '../support/playwrightFixtures';
 import { toFrame } from '../support/runMomentShareLinks';
 import { PresentationPage } from '../support/presentationPageObject';
 import { SettingsDialog } from '../support/settingsPageObject';
-import { ShortcutsDialog } from '../support/shortcutsPageObject';
+import { SHORTCUT_TABS, ShortcutsDialog } from '../support/shortcutsPageObject';
 import { StepsPage } from '../support/stepsPageObject';
 import { TextAlternativePage } from '../support/textAlternativePageObject';
 
@@ -326,7 +326,11 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     // The setting survives a reload, and can be turned off in Settings.
     await conclave.openWithFullLoad(moment.fragment);
     await expect(conclave.stage).toContainText('Vote for me?');
-    await (await new SettingsDialog(conclave).open()).flag('Plain message labels').uncheck();
+    await (
+      await new SettingsDialog(conclave).open('Cluster')
+    )
+      .flag('Plain message labels')
+      .uncheck();
     await page.keyboard.press('Escape');
     await expect(conclave.stage).toContainText('RequestVote');
   },
@@ -399,22 +403,28 @@ test(
 
     await test.step('the dialog lists all shortcuts, and the gestures', async () => {
       await shortcuts.open();
-      for (const name of ['Playback', 'Nodes', 'Network', 'Mouse and touch', 'General'])
-        await expect(getDialogHeading(conclave, name)).toBeVisible();
-      const shown = await shortcuts.keys.allTextContents();
+      const shown: string[] = [];
+      const descriptions: string[] = [];
+      for (const [tab, headings] of Object.entries(SHORTCUT_TABS)) {
+        await conclave.openDialogTab(tab);
+        for (const name of headings) await expect(getDialogHeading(conclave, name)).toBeVisible();
+        shown.push(...(await shortcuts.keys.allTextContents()));
+        descriptions.push(...(await shortcuts.descriptions.allTextContents()));
+      }
       const pageShortcuts = pageActionList.flatMap((action) => {
         const { shown: key, alternative } = formatShortcut(action);
         return [key, alternative].filter((one) => one !== '');
       });
       const expected = [...pageShortcuts, '1 … 9'];
       expect(expected.filter((key) => !shown.includes(key))).toEqual([]);
+      await conclave.openDialogTab('Gestures');
       await expect(conclave.dialog).toContainText('Right-click or long-press');
       // A missing translation would show its key, which contains a dot.
-      const descriptions = await shortcuts.descriptions.allTextContents();
       expect(descriptions.filter((text) => text.trim() === '' || text.includes('.'))).toEqual([]);
     });
 
     await test.step('with single-key shortcuts off, a letter does nothing and an arrow still works', async () => {
+      await conclave.openDialogTab('Playback');
       await shortcuts.singleKeys.uncheck();
       await press(page, 'Escape');
       await expect(conclave.dialog).toHaveCount(0);

@@ -40,7 +40,7 @@ test(
     await expect(await showFinalDoubleCharges()).toContainText('1');
     await expect(page.locator('.layer-card')).toContainText('Charged twice');
 
-    const settings = await new SettingsDialog(conclave).open();
+    const settings = await new SettingsDialog(conclave).open('Cluster');
     await expectChosenValue(settings.workload, 'payments');
     await expect(settings.workloadSection).toContainText('u1, b1, d1');
     const fence = settings.choice('Fencing tokens checked by');
@@ -55,7 +55,7 @@ test(
     await expect(await showFinalDoubleCharges()).toContainText('0');
     await page.keyboard.press('Escape');
 
-    await settings.open();
+    await settings.open('Cluster');
     await chooseOption(settings.workload, 'None');
     await settings.applyAndRestart();
     await expect(conclave.nodes).toHaveCount(3);

@@ -221,6 +221,7 @@ test('changing a comparison keeps its clusters and its fault', FULL, async ({ pa
 
   const settings = await new SettingsDialog(conclave).open();
   await settings.advanced.click();
+  await settings.openTab('Environment');
   await settings.maxDiskWrite.fill('2');
   await settings.applyAndRestart();
   await expect

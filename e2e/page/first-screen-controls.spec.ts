@@ -42,6 +42,10 @@ for (const { device, viewport, limit } of [
         await conclave.chooseFromMenu(dialog);
         await expectDialogLoaded(conclave);
         labels.push(...(await screen.listControls()));
+        for (const tab of await conclave.dialog.getByRole('tab').allInnerTexts()) {
+          await conclave.openDialogTab(tab);
+          labels.push(...(await screen.listControls()));
+        }
         await conclave.closeDialog();
       }
       await new LearnPage(conclave).open();

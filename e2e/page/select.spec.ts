@@ -48,7 +48,7 @@ test(
     });
 
     await test.step('in a dialog, it keeps the focus, and Escape closes only the list', async () => {
-      const { initialTimers, dialog } = await new SettingsDialog(conclave).open();
+      const { initialTimers, dialog } = await new SettingsDialog(conclave).open('Environment');
       await chooseOption(initialTimers, 'random');
       await expect(initialTimers).toBeFocused();
       await page.keyboard.press('Enter');

@@ -6,7 +6,7 @@ import type { ConclavePage } from '../support/conclavePageObject';
 import { expectUrlReplaysRun } from '../support/expectUrlReplaysRun';
 import { openRaftRun, openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
-import { SettingsDialog } from '../support/settingsPageObject';
+import { SETTINGS_TABS, SettingsDialog } from '../support/settingsPageObject';
 import { chooseOption } from '../support/select';
 
 const HEARTBEAT = 'Heartbeat interval';
@@ -28,9 +28,11 @@ test(
   async ({ page }) => {
     const { conclave, settings } = await openSettings(page);
     await settings.field(HEARTBEAT).fill('40');
+    await settings.openTab('Cluster');
     await settings.field('Seed').fill('77');
     await page.keyboard.press('Enter');
     await conclave.expectSeed('77');
+    await settings.openTab('Algorithm');
     await expect(settings.field(HEARTBEAT)).toHaveValue('40');
     await settings.applyAndRestart();
     await settings.open();
@@ -124,6 +126,7 @@ test(
 
 test('changes the disk, clock and crashed inbox settings', FULL, async ({ page }) => {
   const { conclave, settings } = await openSettings(page);
+  await settings.openTab('Environment');
   await chooseOption(settings.crashedInbox, 'is queued until the node restarts');
   await chooseOption(settings.initialTimers, 'random');
   await settings.minDiskWrite.fill('1');
@@ -162,12 +165,17 @@ test('every algorithm can be chosen, and so can a variant', FULL, async ({ page 
 test('the form is usable on a phone and in forced colors', FULL, async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 640 });
   const { settings } = await openSettings(page);
-  await settings.advanced.click();
-  await settings.showHelp(HEARTBEAT);
   for (const width of [390, 320]) {
     await page.setViewportSize({ width, height: 640 });
-    expect(await settings.findClippedOrSmallElements(), `${width} px`).toEqual([]);
-    await expect(settings.restart).toBeInViewport();
+    for (const tab of SETTINGS_TABS.toReversed()) {
+      await settings.openTab(tab);
+      if (tab === 'Algorithm') {
+        await settings.advanced.click();
+        await settings.showHelp(HEARTBEAT);
+      }
+      expect(await settings.findClippedOrSmallElements(), `${tab}, ${width} px`).toEqual([]);
+      await expect(settings.restart).toBeInViewport();
+    }
   }
 
   await page.emulateMedia({ forcedColors: 'active' });

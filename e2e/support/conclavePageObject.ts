@@ -178,9 +178,15 @@ export class ConclavePage {
     await expect(this.pageLink(name)).toHaveAttribute('aria-current', 'page');
   }
 
+  async openDialogTab(name: string): Promise<void> {
+    await this.dialog.getByRole('tab', { name }).click();
+    await expect(this.dialog.getByRole('tabpanel', { name })).toBeVisible();
+  }
+
   /** Opens the settings and returns the Seed field. */
   async openSeedField(): Promise<Locator> {
     await this.chooseFromMenu('Settings');
+    await this.openDialogTab('Cluster');
     return this.dialog.getByRole('textbox', { name: 'Seed' });
   }
 

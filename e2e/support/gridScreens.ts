@@ -93,6 +93,10 @@ export const GRID_TOURS: Readonly<Record<string, Tour>> = {
     await openElection(conclave);
     await new SettingsDialog(conclave).open();
     await show('Settings');
+    await conclave.openDialogTab('Cluster');
+    await show('Settings of the cluster');
+    await conclave.openDialogTab('Environment');
+    await show('Settings of the environment');
     await conclave.closeDialog();
     await new Library(conclave).open();
     await show('Scenarios');

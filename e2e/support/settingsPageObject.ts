@@ -4,6 +4,8 @@ import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
 import { listOptions } from './select';
 
+export const SETTINGS_TABS = ['Algorithm', 'Cluster', 'Environment'] as const;
+
 export class SettingsDialog {
   readonly dialog: Locator;
   /** Applies the changes at the playhead. Shown only if all of them allow that. */
@@ -42,12 +44,17 @@ export class SettingsDialog {
   }
 
   /** Opens the dialog with its button, or from the More menu on a phone. */
-  async open(): Promise<this> {
+  async open(tab?: (typeof SETTINGS_TABS)[number]): Promise<this> {
     const button = this.conclave.button('Settings');
     if (await button.isVisible()) await button.click();
     else await this.conclave.chooseFromMenu('Settings');
     await expect(this.resetAll).toBeVisible();
+    if (tab) await this.openTab(tab);
     return this;
+  }
+
+  async openTab(name: (typeof SETTINGS_TABS)[number]): Promise<void> {
+    await this.conclave.openDialogTab(name);
   }
 
   async applyAndRestart(): Promise<void> {
@@ -98,6 +105,7 @@ export class SettingsDialog {
   findClippedOrSmallElements(): Promise<string[]> {
     return this.dialog.evaluate((dialog) =>
       [...dialog.querySelectorAll('input, button, p')].flatMap((element) => {
+        if (element.closest('[role=tabpanel] > [hidden], form > [hidden]')) return [];
         const { left, right, height } = element.getBoundingClientRect();
         const isSmall = element.tagName !== 'P' && height < 24;
         return left < 0 || right > innerWidth || isSmall

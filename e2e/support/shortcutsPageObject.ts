@@ -3,6 +3,15 @@ import type { Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
 import { expect } from './playwrightFixtures';
 
+/** The headings on each tab. */
+export const SHORTCUT_TABS = {
+  Playback: ['Playback'],
+  Cluster: ['Nodes', 'Network'],
+  General: ['General'],
+  Gestures: ['Mouse and touch'],
+  Markers: ['Leader bar markers'],
+} as const;
+
 export class ShortcutsDialog {
   readonly keys: Locator;
   readonly descriptions: Locator;

@@ -40,6 +40,11 @@ export const dialogTexts = {
     'A JSON file that you can open again in Conclave. It contains the scenario and all of your actions.',
 
   'keys.title': 'Shortcuts',
+  'keys.tab.playback': 'Playback',
+  'keys.tab.cluster': 'Cluster',
+  'keys.tab.general': 'General',
+  'keys.tab.gestures': 'Gestures',
+  'keys.tab.markers': 'Markers',
   'keys.time': 'Playback',
   'keys.nodes': 'Nodes',
   'keys.network': 'Network',

@@ -1,6 +1,9 @@
 /** English texts for the Settings dialog and its parameter fields. Loaded with the dialogs. */
 export const settingsTexts = {
   'setup.title': 'Settings',
+  'setup.tab.algorithm': 'Algorithm',
+  'setup.tab.cluster': 'Cluster',
+  'setup.tab.environment': 'Environment',
   'setup.params': '{{algorithm}} parameters',
   'setup.rest': 'Disks, clocks and links',
   'setup.crashedInbox': 'A message sent to a crashed node',

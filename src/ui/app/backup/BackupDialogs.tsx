@@ -104,7 +104,7 @@ export function BackupDialog(): ReactNode {
         />
       )}
       <StudentDataWarning items={shown} />
-      <div className="row backup__buttons">
+      <div className="row dialog__buttons">
         {shown.size > 0 && (
           <Button
             variant="primary"
@@ -193,7 +193,7 @@ function RestoreForm(props: { readonly backup: Items; readonly stored: Items }):
           {problem}
         </p>
       )}
-      <div className="row backup__buttons">
+      <div className="row dialog__buttons">
         {writes.size > 0 && (
           <Button variant="primary" onPress={() => void restore().catch(fail)}>
             {t('restore.confirm')}

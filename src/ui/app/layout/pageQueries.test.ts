@@ -36,7 +36,7 @@ const REMAINING = {
   'features/present/presentationBar.css': 3,
   'features/present/presenterNotes.css': 1,
   'features/quiz/quiz.css': 1,
-  'features/settings/settings.css': 2,
+  'features/settings/settings.css': 1,
   'features/slides/slides.css': 1,
   'features/stage/bugBanner.css': 1,
   'features/stage/overlays.css': 4,

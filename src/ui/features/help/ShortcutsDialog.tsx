@@ -1,6 +1,7 @@
 /** The Shortcuts dialog (`?`): the current key bindings, and a switch for single-key shortcuts. */
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -9,8 +10,9 @@ import { pageActionList } from '../../state/actions/pageActions';
 import { localizeKeyNames, isSingleKeyShortcut, formatShortcut } from '../../lib/keyboardShortcuts';
 import { LeaderBarLegend } from '../playback/LeaderBarLegend';
 import { Checkbox } from '../../components/forms/Checkbox';
+import { TabList, TabPanel, Tabs } from '../../components/Tabs';
 
-const GROUPS: readonly ShortcutGroup[] = ['time', 'nodes', 'network', 'page'];
+const TABS = ['playback', 'cluster', 'general', 'gestures', 'markers'] as const;
 
 /**
  * The pointer gestures listed in the Shortcuts dialog. Each has one text for how to perform it and
@@ -54,52 +56,79 @@ function getShortcutRows(group: ShortcutGroup, t: TFunction): readonly ShortcutR
 
 export function ShortcutsDialog(): ReactNode {
   const { t } = useTranslation();
+  const [tab, setTab] = useState<(typeof TABS)[number]>('playback');
+  return (
+    <Tabs selected={tab} onSelect={setTab}>
+      <TabList
+        label={t('keys.title')}
+        tabs={TABS.map((id) => ({ id, label: t(`keys.tab.${id}`) }))}
+      />
+      <TabPanel id={tab} className="column keys">
+        {tab === 'playback' && <KeyGroups groups={['time']} />}
+        {tab === 'cluster' && <KeyGroups groups={['nodes', 'network']} />}
+        {tab === 'general' && <KeyGroups groups={['page']} />}
+        {tab === 'gestures' && <Gestures />}
+        {tab === 'markers' && (
+          <section className="stack keys__strip">
+            <h3>{t('keys.strip')}</h3>
+            <LeaderBarLegend />
+          </section>
+        )}
+      </TabPanel>
+    </Tabs>
+  );
+}
+
+function KeyGroups({ groups }: { readonly groups: readonly ShortcutGroup[] }): ReactNode {
+  const { t } = useTranslation();
   const singleKeysEnabled = useStore(pageStore, (state) => state.singleKeys);
   return (
-    <div className="stack stack--loose keys">
-      <Checkbox
-        label={t('keys.singles')}
-        checked={singleKeysEnabled}
-        onChange={(singleKeys) => pageStore.setState({ singleKeys })}
-      />
-      <div className="keys__groups">
-        {GROUPS.map((group) => (
-          <section key={group}>
-            <h3>{t(`keys.${group}`)}</h3>
-            <dl>
-              {getShortcutRows(group, t).map(({ id, keys, words, single }) => (
-                <div
-                  key={id}
-                  className={single && !singleKeysEnabled ? 'muted keys__off' : undefined}
-                >
-                  <dt>
-                    {keys.map((key) => (
-                      <kbd key={key}>{key}</kbd>
-                    ))}
-                  </dt>
-                  <dd>{words}</dd>
-                </div>
-              ))}
-            </dl>
-          </section>
-        ))}
-        <section>
-          <h3>{t('keys.hand')}</h3>
+    <>
+      {groups.map((group) => (
+        <section key={group}>
+          <h3>{t(`keys.${group}`)}</h3>
           <dl>
-            {GESTURES.map((id) => (
-              <div key={id}>
-                <dt>{localizeKeyNames(t(`hand.${id}.how`))}</dt>
-                <dd>{localizeKeyNames(t(`hand.${id}`))}</dd>
+            {getShortcutRows(group, t).map(({ id, keys, words, single }) => (
+              <div
+                key={id}
+                className={single && !singleKeysEnabled ? 'muted keys__off' : undefined}
+              >
+                <dt>
+                  {keys.map((key) => (
+                    <kbd key={key}>{key}</kbd>
+                  ))}
+                </dt>
+                <dd>{words}</dd>
               </div>
             ))}
           </dl>
         </section>
+      ))}
+      <div className="row row--spread divided keys__foot">
+        <Checkbox
+          label={t('keys.singles')}
+          checked={singleKeysEnabled}
+          onChange={(singleKeys) => pageStore.setState({ singleKeys })}
+        />
+        <p className="muted">{t('keys.rest')}</p>
       </div>
-      <section className="stack keys__strip">
-        <h3>{t('keys.strip')}</h3>
-        <LeaderBarLegend />
-      </section>
-      <p className="muted">{t('keys.rest')}</p>
-    </div>
+    </>
+  );
+}
+
+function Gestures(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <section>
+      <h3>{t('keys.hand')}</h3>
+      <dl>
+        {GESTURES.map((id) => (
+          <div key={id}>
+            <dt>{localizeKeyNames(t(`hand.${id}.how`))}</dt>
+            <dd>{localizeKeyNames(t(`hand.${id}`))}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
   );
 }

@@ -4,12 +4,14 @@
  */
 import { RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp } from '../../state/context/appContext';
 import { ActionButton } from '../actions/ActionButton';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import { Button } from '../../components/Button';
+import { TabList, TabPanel, Tabs } from '../../components/Tabs';
 import { SeedField } from './SeedField';
 import { notifyScenarioTitleRemoved } from '../../state/player/scenarioEditNotices';
 import { getAmbiguousNumberError, getAmbiguousTimeError } from '../../lib/ambiguousNumberErrors';
@@ -35,6 +37,9 @@ import { useTimeFormatter } from '../../../i18n/initTranslations';
 import { useComparison } from '../../state/context/currentMode';
 import { getClockUs } from '../../../session/clockTime';
 
+const TABS = ['algorithm', 'cluster', 'environment'] as const;
+type SettingsTab = (typeof TABS)[number];
+
 export function SettingsDialog(): ReactNode {
   const { t } = useTranslation();
   const { session, stores } = useApp();
@@ -42,23 +47,39 @@ export function SettingsDialog(): ReactNode {
   const { params, workload, timing } = session.scenario;
   const formKey = JSON.stringify([params, workload, timing]);
   const offered = useSettingsOptions(session.scenario);
+  const [tab, setTab] = useState<SettingsTab>('algorithm');
+  if (offered === null) return <p className="note">{t('setup.loading')}</p>;
+  if (offered !== 'failed')
+    return <SettingsForm key={formKey} offered={offered} tab={tab} onTab={setTab} />;
   return (
     <>
-      <SettingsSection title={t('setup.cluster')}>
-        <div className="row row--loose">
-          <NodeCountPicker />
-          <SeedField />
-        </div>
-        <p className="note">{t('cluster.help')}</p>
-      </SettingsSection>
-      {offered === null && <p className="note">{t('setup.loading')}</p>}
-      {offered === 'failed' && <p className="error-text setup__problem">{t('setup.failed')}</p>}
-      {offered !== null && offered !== 'failed' && <SettingsForm key={formKey} offered={offered} />}
+      <NodesAndSeedSection />
+      <p className="error-text setup__problem">{t('setup.failed')}</p>
     </>
   );
 }
 
-function SettingsForm({ offered }: { readonly offered: SettingsOptions }): ReactNode {
+/** Its fields apply at once, so they are outside the form. */
+function NodesAndSeedSection(): ReactNode {
+  const { t } = useTranslation();
+  return (
+    <SettingsSection title={t('setup.cluster')}>
+      <div className="row row--loose">
+        <NodeCountPicker />
+        <SeedField />
+      </div>
+      <p className="note">{t('cluster.help')}</p>
+    </SettingsSection>
+  );
+}
+
+interface SettingsFormProps {
+  readonly offered: SettingsOptions;
+  readonly tab: SettingsTab;
+  readonly onTab: (tab: SettingsTab) => void;
+}
+
+function SettingsForm({ offered, tab, onTab }: SettingsFormProps): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const form = useSettingsForm(offered, useIsOwnWork());
@@ -83,30 +104,47 @@ function SettingsForm({ offered }: { readonly offered: SettingsOptions }): React
     getAmbiguousNumberError(t, ...Object.values(fields.clocks));
   const refused = 'refused' in setup ? (ambiguityMessage ?? t(setup.refused)) : null;
   return (
-    <FormWithApplyButtons plan={plan} refused={refused} firstError={describeFirstError(form)}>
-      <TopologySection algorithm={baseAlgorithm} form={form} />
-      <SettingsSection title={t('setup.params', { algorithm: name })}>
-        <ParamsSection {...params} />
-        {presentation.params.length > 0 && (
-          <Button
-            variant="outlined"
-            icon={RotateCcw}
-            disabledReason={isDefault ? t('params.allUsual') : null}
-            onPress={form.resetParams}
-          >
-            {t('params.resetAll')}
-          </Button>
-        )}
-      </SettingsSection>
-      <WorkloadSection offered={offered.workloads} form={form} />
-      <SettingsSection title={t('setup.rest')}>
-        <ActionButton action="network" showLabel variant="outlined" />
-        <RunSetupChoices fields={fields} change={change} />
-        <DiskLatencyField fields={fields} change={change} />
-        <ClockDriftFields fields={fields} change={change} />
-      </SettingsSection>
-      <PlainMessageLabelsSwitch />
-    </FormWithApplyButtons>
+    <Tabs selected={tab} onSelect={onTab}>
+      <TabList
+        label={t('setup.title')}
+        tabs={TABS.map((id) => ({ id, label: t(`setup.tab.${id}`) }))}
+      />
+      <TabPanel id={tab} className="column setup__panel">
+        <div hidden={tab !== 'cluster'}>
+          <NodesAndSeedSection />
+        </div>
+        <FormWithApplyButtons plan={plan} refused={refused} firstError={describeFirstError(form)}>
+          <div className="stack stack--loose" hidden={tab !== 'algorithm'}>
+            <TopologySection algorithm={baseAlgorithm} form={form} />
+            <SettingsSection title={t('setup.params', { algorithm: name })}>
+              <ParamsSection {...params} />
+              {presentation.params.length > 0 && (
+                <Button
+                  variant="outlined"
+                  icon={RotateCcw}
+                  disabledReason={isDefault ? t('params.allUsual') : null}
+                  onPress={form.resetParams}
+                >
+                  {t('params.resetAll')}
+                </Button>
+              )}
+            </SettingsSection>
+          </div>
+          <div className="stack stack--loose" hidden={tab !== 'cluster'}>
+            <WorkloadSection offered={offered.workloads} form={form} />
+            <PlainMessageLabelsSwitch />
+          </div>
+          <div hidden={tab !== 'environment'}>
+            <SettingsSection title={t('setup.rest')}>
+              <ActionButton action="network" showLabel variant="outlined" />
+              <RunSetupChoices fields={fields} change={change} />
+              <DiskLatencyField fields={fields} change={change} />
+              <ClockDriftFields fields={fields} change={change} />
+            </SettingsSection>
+          </div>
+        </FormWithApplyButtons>
+      </TabPanel>
+    </Tabs>
   );
 }
 
@@ -172,7 +210,7 @@ function FormWithApplyButtons({
   };
   return (
     <form
-      className="stack stack--loose stack--start setup__form"
+      className="column setup__form"
       noValidate
       onSubmit={(event) => {
         event.preventDefault();
@@ -181,7 +219,7 @@ function FormWithApplyButtons({
       }}
     >
       {children}
-      <div className="stack setup__done">
+      <div className="stack dialog__buttons setup__done">
         {warnings.map(({ problem: warning, hint }) => (
           <p key={warning} className="error-text setup__problem" role="status">
             {`${warning} ${hint}`}

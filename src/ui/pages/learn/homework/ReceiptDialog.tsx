@@ -63,9 +63,11 @@ export function ReceiptDialog(): ReactNode {
         ))}
       </Table>
       {canGrade && (
-        <Button variant="outlined" onPress={() => openGradingPage(app, { submission: text })}>
-          {t('receipt.grade')}
-        </Button>
+        <div className="dialog__buttons">
+          <Button variant="outlined" onPress={() => openGradingPage(app, { submission: text })}>
+            {t('receipt.grade')}
+          </Button>
+        </div>
       )}
     </div>
   );
