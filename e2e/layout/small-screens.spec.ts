@@ -1,10 +1,12 @@
 /** Tests the main workflows and the layout on a phone, using touch. */
 import type { Locator } from 'playwright/test';
+import { encodeSubmissionLink } from '../../src/lessons/submission';
 import { MAX_NODE_ID_LENGTH } from '../../src/scenario/limits';
 import { Caption } from '../support/captionPageObject';
 import { ClusterAppearance } from '../support/clusterAppearance';
 import { ClusterView, PartitionControls } from '../support/clusterViewPageObject';
 import { CommandPalettePage } from '../support/commandPalettePageObject';
+import { ComparisonPage } from '../support/comparisonPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import { ExerciseForm } from '../support/exercisePageObjects';
 import { HeldMessages } from '../support/faultsPageObject';
@@ -22,8 +24,10 @@ import {
   waitForPaint,
 } from '../support/geometry';
 import { TouchInput } from '../support/gestures';
+import { GuaranteesDialog } from '../support/guaranteesPageObject';
 import { findSmallOrOffscreenControls, measureCluster } from '../support/layoutChecks';
 import { TeachPage } from '../support/learnPageObject';
+import { LessonEditorPage } from '../support/lessonEditorPageObject';
 import { Library } from '../support/libraryPageObject';
 import { getMenuItem } from '../support/menuHelpers';
 import { NodeMenus } from '../support/nodeMenuPageObject';
@@ -41,7 +45,8 @@ import {
   SMALL_PHONE,
   TOUCH_PHONE,
 } from '../support/screens';
-import { RunSetup } from '../support/settingsPageObject';
+import { RunSetup, SETTINGS_TABS, SettingsDialog } from '../support/settingsPageObject';
+import { SHORTCUT_TABS } from '../support/shortcutsPageObject';
 
 const WORDY_SCENARIO = {
   v: 2,
@@ -215,6 +220,7 @@ test.describe('on a phone', () => {
     await test.step('the More button gives access to settings, and the toolbar to scenarios', async () => {
       await conclave.moreOptions.tap();
       await conclave.menuItem('Settings').tap();
+      await conclave.openDialogTab('Cluster');
       await expect(new RunSetup(conclave).newSeed).toBeVisible();
       await conclave.closeDialog();
       await screen.scenarios.tap();
@@ -284,6 +290,35 @@ test(
   },
 );
 
+for (const screen of [HD, PHONE])
+  test(
+    `the lesson editor shows an added question at ${formatScreen(screen)}`,
+    FULL,
+    async ({ page }) => {
+      await page.setViewportSize(screen);
+      await page.emulateMedia(PAUSED);
+      const editor = new LessonEditorPage(await openRun(page));
+      await page.keyboard.press('Shift+L');
+      await editor.suggestion('Which node is the leader at the scene’s end, if any?').click();
+      await expect(editor.panel.getByRole('textbox', { name: 'Question' })).toBeInViewport({
+        ratio: 0.95,
+      });
+      if (screen === HD) await expect(editor.panel.getByText('Correct answer')).toBeInViewport();
+    },
+  );
+
+async function expectFits({ dialog }: ConclavePage, name: string): Promise<void> {
+  expect.soft(await getOverflow(dialog), name).toEqual({ x: 0, y: 0 });
+}
+
+async function expectInViewWhileScrolling({ dialog }: ConclavePage, button: string): Promise<void> {
+  for (const top of [0, 10_000]) {
+    await dialog.evaluate((body, y) => body.scrollTo(0, y), top);
+    await expect(dialog.getByRole('heading', { level: 2 })).toBeInViewport({ ratio: 1 });
+    await expect(dialog.getByRole('button', { name: button })).toBeInViewport({ ratio: 1 });
+  }
+}
+
 test.describe('at 720p', () => {
   test.use({ ...PAUSED, viewport: HD });
 
@@ -305,31 +340,83 @@ test.describe('at 720p', () => {
       ['Try to break it', 'Allowed faults'],
     ] as const) {
       await open(action, content);
-      expect.soft(await getOverflow(dialog), action).toEqual({ x: 0, y: 0 });
+      await expectFits(conclave, action);
       await conclave.closeDialog();
     }
-    for (const [action, content, button] of [
-      ['Show keyboard shortcuts', 'Playback', 'Close'],
-      ['New exercise with', 'Node IDs', 'Start exercise'],
-      ['Settings for', 'Heartbeat interval', 'Apply and restart'],
+    for (const [action, content, tabs] of [
+      ['Show keyboard shortcuts', 'Playback', Object.keys(SHORTCUT_TABS)],
+      ['Settings for', 'Heartbeat interval', SETTINGS_TABS],
     ] as const) {
       await open(action, content);
-      for (const top of [0, 10_000]) {
-        await dialog.evaluate((body, y) => body.scrollTo(0, y), top);
-        await expect(dialog.getByRole('heading', { level: 2 })).toBeInViewport({ ratio: 1 });
-        await expect(dialog.getByRole('button', { name: button })).toBeInViewport({ ratio: 1 });
+      for (const tab of tabs) {
+        await conclave.openDialogTab(tab);
+        await expectFits(conclave, `${action}: ${tab}`);
       }
       await conclave.closeDialog();
     }
+    await open('Settings for', 'Heartbeat interval');
+    await new SettingsDialog(conclave).advanced.click();
+    await expectInViewWhileScrolling(conclave, 'Apply and restart');
+    await conclave.closeDialog();
+
+    await conclave.chooseFromMenu('What if?');
+    const lastSwitch = dialog.getByRole('listitem').last();
+    await expect(lastSwitch).toBeVisible();
+    await expectFits(conclave, 'What if?');
+    await lastSwitch.getByRole('heading').click();
+    await expect(lastSwitch.getByRole('button').last()).toBeInViewport({ ratio: 0.95 });
+    await expectInViewWhileScrolling(conclave, 'Close');
+    await conclave.closeDialog();
+
     await open('New exercise with', 'Node IDs');
-    await new ExerciseForm(conclave).choose('Bully');
-    await expect(dialog.getByText('Starts the election').first()).toBeVisible();
-    expect.soft(await getOverflow(dialog), 'an exercise without logs').toEqual({ x: 0, y: 0 });
+    const form = new ExerciseForm(conclave);
+    for (const [algorithm, content] of [
+      ['Raft', 'Commit index'],
+      ['Bully', 'Starts the election'],
+      ['Ring', 'clockwise'],
+      ['ZooKeeper Fast Leader Election', 'Current epoch'],
+      ['Echo', 'diameter'],
+    ] as const) {
+      await form.choose(algorithm);
+      await expect(dialog.getByText(content).first()).toBeVisible();
+      await expectFits(conclave, `an exercise of ${algorithm}`);
+    }
+    await form.choose('Raft');
+    await dialog.getByRole('textbox', { name: 'Node IDs' }).fill('S1-S12');
+    await expectInViewWhileScrolling(conclave, 'Start exercise');
+    await conclave.closeDialog();
+
+    await new ComparisonPage(conclave).openAllFive();
+    await new GuaranteesDialog(conclave).open();
+    await expect(dialog.getByText('What Raft guarantees')).toBeVisible();
+    await expectFits(conclave, 'Guarantees');
     await conclave.closeDialog();
     await new TeachPage(conclave).open();
     await conclave.button('Publish').click();
     await expect(conclave.button('Download ZIP')).toBeVisible();
-    expect(await getOverflow(dialog), 'Publish').toEqual({ x: 0, y: 0 });
+    await expectFits(conclave, 'Publish');
+  });
+
+  test('the dialogs of Learn fit, and a long receipt keeps its button', FULL, async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await page.goto('./#learn');
+    for (const [name, content] of [
+      ['Summary sheet', 'The Bully algorithm'],
+      ['Continue on another device', 'Save the QR code'],
+    ] as const) {
+      await conclave.button(name).click();
+      await expect(conclave.dialog.getByText(content)).toBeVisible();
+      await expectFits(conclave, name);
+      await conclave.closeDialog();
+    }
+    const answers = Array.from({ length: 30 }, (_, at) => ({
+      questionId: `Question ${at + 1}`,
+      instanceHash: '0123456789abcdef',
+    }));
+    const link = encodeSubmissionLink({ v: 1, lesson: 'Week 5', studentId: 's1', answers });
+    await page.goto(`./${link.ok ? link.value : ''}`);
+    await expect(conclave.dialog).toContainText('Question 30');
+    await expectInViewWhileScrolling(conclave, 'For lecturers');
   });
 
   test('the longest node IDs fit in the Overview', FULL, async ({ page }) => {
