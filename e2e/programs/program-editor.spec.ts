@@ -122,6 +122,20 @@ test(
   },
 );
 
+test('edits keep running while the worker that tries them is replaced', FULL, async ({ page }) => {
+  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+  let closedWorkers = 0;
+  page.on('worker', (worker) => worker.on('close', () => closedWorkers++));
+  await conclave.open();
+  await editor.open();
+  for (const leader of [1, 2, 3, 4]) {
+    await editor.run(createProgram(`state.leader = ${leader};`));
+    await conclave.expectLeader(`n${leader}`);
+  }
+  await expect.poll(() => closedWorkers).toBeGreaterThanOrEqual(2);
+  await expect.poll(() => page.workers().length).toBe(1);
+});
+
 // The sandbox's unit tests cover the other errors. These depend on the browser's stack, memory and threads.
 test('each bad program gives a clear error, and its text stays', FULL, async ({ page }) => {
   const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];

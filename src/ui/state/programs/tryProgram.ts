@@ -29,6 +29,8 @@ const TOO_SLOW: ProgramErrorDetails = {
   hint: 'If this device is busy, press Run again. Otherwise, do less work in each handler. Run tests has no such limit.',
 };
 const MAX_REMEMBERED = 16;
+/** An idle worker rarely collects garbage, so each further program would add its interpreter's memory to the tab. */
+const PROGRAMS_PER_WORKER = 2;
 
 /** Kept between trials, because loading the sandbox takes longer than most trials. */
 let worker: JobWorker | null = null;
@@ -38,18 +40,25 @@ const outcomes = new Map<string, Outcome>();
 
 /** The interpreters that `worker` has loaded. */
 const loadedLanguages = new Set<ProgramLanguage>();
+/** The programs that `worker` has loaded. */
+const loadedSources = new Set<string>();
 
 /** Only makes a worker load an interpreter. */
 const createEmptyJob = (language: ProgramLanguage): TrialJob => ({ source: '', language });
 const isEmptyJob = (job: TrialJob): boolean => 'source' in job && job.source === '';
 
+function stopWorker(): void {
+  worker?.terminate();
+  worker = null;
+  loadedLanguages.clear();
+  loadedSources.clear();
+}
+
 function runInWorker(job: TrialJob): Promise<Outcome> {
   let timer = 0;
   return new Promise<Outcome>((resolve, reject) => {
     const fail = (why: ProgramErrorDetails | Error): void => {
-      worker?.terminate();
-      worker = null;
-      loadedLanguages.clear();
+      stopWorker();
       if (why instanceof Error) reject(why);
       else resolve(why);
     };
@@ -65,6 +74,18 @@ function runInWorker(job: TrialJob): Promise<Outcome> {
   }).finally(() => window.clearTimeout(timer));
 }
 
+async function prepareWorker(language: ProgramLanguage): Promise<void> {
+  if (!loadedLanguages.has(language)) await runInWorker(createEmptyJob(language));
+  loadedLanguages.add(language);
+}
+
+/** Runs after a trial, so that the new worker is ready for the next edit. */
+async function replaceFullWorker(language: ProgramLanguage): Promise<void> {
+  if (loadedSources.size < PROGRAMS_PER_WORKER) return;
+  stopWorker();
+  await prepareWorker(language);
+}
+
 async function runOrRecall(
   job: TrialJob,
   source: string,
@@ -73,8 +94,8 @@ async function runOrRecall(
   const key = JSON.stringify(job);
   const known = outcomes.get(key);
   if (known !== undefined) return known;
-  if (!loadedLanguages.has(language)) await runInWorker(createEmptyJob(language));
-  loadedLanguages.add(language);
+  await prepareWorker(language);
+  if (!isEmptyJob(job)) loadedSources.add(source);
   const outcome = await runInWorker(job);
   if (outcome?.kind === 'timeout') {
     revokeApproval(source);
@@ -92,8 +113,14 @@ export async function tryProgram(job: TrialJob): Promise<Outcome> {
   const { language = findLanguage(source) } = 'source' in job ? job : job.scenario;
   // In the queue, the download would hold up a user who switches to JavaScript.
   if (language === 'python') await loadPythonBinary();
-  const run = (): Promise<Outcome> => runOrRecall(job, source, language);
-  return (queue = queue.then(run, run));
+  const known = outcomes.get(JSON.stringify(job));
+  if (known !== undefined) return known;
+  const outcome = queue.then(() => runOrRecall(job, source, language));
+  // If the new worker fails to start, the next trial tries again and reports it.
+  queue = Promise.allSettled([
+    outcome.then(() => 'scenario' in job && replaceFullWorker(language)),
+  ]);
+  return outcome;
 }
 
 /** Starts the downloads that the first run needs. If they fail, that run tries again and reports it. */
