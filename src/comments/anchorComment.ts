@@ -46,9 +46,10 @@ function describeCondition(run: RunView, step: RunStep): EventCondition {
     if (rule !== undefined && nodes.length > 0)
       return { when: 'applies', rule, node: nodes.length === 1 ? nodes[0]! : nodes };
   }
-  if (trace.kind(step.first) === 'drop') {
+  const kind = trace.kind(step.first);
+  if (kind === 'drop' || kind === 'arrive') {
     const { type, to } = trace.sent(trace.messageOf(step.first));
-    return { when: 'lost', type, node: to };
+    return { when: kind === 'drop' ? 'lost' : 'waits', type, node: to };
   }
   const node = world.ids[trace.actorOf(step.first)];
   return { when: 'acts', ...(node !== undefined && { node }) };

@@ -66,6 +66,22 @@ describe('a comment', async () => {
     expect(run.hashAt()).toBe(hash);
   });
 
+  it('stays on a message that waits for a paused node', async () => {
+    const run = await openScenarioDocument({
+      algorithm: 'raft',
+      nodes: 3,
+      initial: { leader: 'n1' },
+      commands: [{ atMs: 100, do: 'pause', node: 'n2' }],
+    });
+    run.seekUs(400_000);
+    const events = Array.from({ length: run.trace.length }, (_, event) => event);
+    const event = events.filter((one) => run.trace.kind(one) === 'arrive')[1]!;
+    run.annotate(anchorComment(run, event, 'The second one waits too')!);
+    expect(run.scenario.comments).toMatchObject([{ when: 'waits', node: 'n2', nth: 2 }]);
+    const reopened = await openScenarioDocument(run.toScenario());
+    expect(getPlacedComments(reopened)).toMatchObject([{ state: 'found', until: event + 1 }]);
+  });
+
   it('may be written by hand', async () => {
     const run = await openScenarioDocument({
       ...DEMO,

@@ -17,6 +17,7 @@ export type EventConditionName =
   | 'acts'
   | 'delivered'
   | 'lost'
+  | 'waits'
   | 'applies';
 
 /** A condition that is met by an event of a given kind. */

@@ -36,6 +36,7 @@ const CONDITION_KEYS: Readonly<
   acts: {},
   delivered: { type: true },
   lost: { type: false },
+  waits: { type: false },
   applies: { rule: true },
 };
 

@@ -170,26 +170,19 @@ const findGrant: EventFinder = (run, filter, from, to) => {
   return -1;
 };
 
-const findDelivery: EventFinder = ({ trace }, filter, from, to) => {
-  for (let event = from; event < to; event++) {
-    const sent = trace.kind(event) === 'deliver' ? trace.messageOf(event) : -1;
-    if (sent < 0) continue;
-    const record = trace.sent(sent);
-    if (record.type === filter.type && matchesNode(filter, record.to)) return event;
-  }
-  return -1;
-};
-
-const findMessageLoss: EventFinder = ({ trace }, filter, from, to) => {
-  for (let event = from; event < to; event++) {
-    const sent = trace.kind(event) === 'drop' ? trace.messageOf(event) : -1;
-    if (sent < 0) continue;
-    const record = trace.sent(sent);
-    const isType = filter.type === '' || record.type === filter.type;
-    if (isType && matchesNode(filter, record.to)) return event;
-  }
-  return -1;
-};
+/** Finds an event of this kind at a message's receiver. */
+const createMessageFinder =
+  (kind: 'deliver' | 'drop' | 'arrive'): EventFinder =>
+  ({ trace }, filter, from, to) => {
+    for (let event = from; event < to; event++) {
+      const sent = trace.kind(event) === kind ? trace.messageOf(event) : -1;
+      if (sent < 0) continue;
+      const record = trace.sent(sent);
+      const isType = filter.type === '' || record.type === filter.type;
+      if (isType && matchesNode(filter, record.to)) return event;
+    }
+    return -1;
+  };
 
 /** Expensive, because each step has to be recomputed by replay. */
 const findRuleApplication: EventFinder = (run, filter, from, to) => {
@@ -276,14 +269,19 @@ const KINDS = {
     any: '{{type}} is delivered',
     at: '{{type}} is delivered to {{node, node}}',
     does: 'receives {{type}}',
-    find: findDelivery,
+    find: createMessageFinder('deliver'),
     typed: true,
   },
   lost: {
     any: 'a message is lost',
     at: 'a message to {{node, node}} is lost',
     does: 'fails to receive a message',
-    find: findMessageLoss,
+    find: createMessageFinder('drop'),
+  },
+  waits: {
+    any: 'a message has to wait in an inbox',
+    at: 'a message has to wait for {{node, node}}',
+    find: createMessageFinder('arrive'),
   },
   /** A rule is applied. The rule is identified by its ID in the algorithm's pseudocode. */
   applies: { any: 'a rule is applied', find: findRuleApplication, isExpensive: true },
