@@ -37,7 +37,7 @@ function findKnownFate(run: RunView, sent: number) {
   return 'lost';
 }
 
-function checkArrows(run: RunView, { stepFigure, nodes, figures }: StageScene) {
+function checkArrows(run: RunView, { stepFigure, nodes, figures, width }: StageScene) {
   const { arrows, labels } = stepFigure!;
   const all = arrows.flatMap(({ sent }) => sent);
   expect(new Set(all).size).toBe(all.length);
@@ -56,7 +56,12 @@ function checkArrows(run: RunView, { stepFigure, nodes, figures }: StageScene) {
       expect([reaches(from, start), reaches(to, rest?.end ?? end)]).toEqual([true, true]);
     if (weight !== 'main') continue;
     const names = labels.map(({ text }) => text.split(/[( ]/)[0]);
-    expect(names).toContain(record.type);
+    // On a phone, a service's cards can leave no place that is as wide as a long name.
+    const { initial } =
+      run.algorithm.presentation.messages[record.type]?.(run.message(sent[0]!)) ?? {};
+    const isCramped = width < 400 && figures !== undefined && record.type.length > 15;
+    const shortNames = isCramped ? [record.type.split('/').at(-1), initial] : [];
+    expect(names).toContain(shortNames.find((name) => names.includes(name)) ?? record.type);
   }
   for (const { text, sent } of labels) {
     expect(all).toEqual(expect.arrayContaining([...sent]));
@@ -105,10 +110,16 @@ async function checkRun(scenario: object, seed: number) {
   return arrows;
 }
 
-describe.each(await loadAllAlgorithmVariants())('$name', ({ algorithm, base }) => {
+/** In these runs, a long name has no room on a phone. */
+const CRAMPED_SEEDS: Record<string, number> = {
+  consul: 575_793_677,
+  'etcd single-key': 575_793_673,
+};
+
+describe.each(await loadAllAlgorithmVariants())('$name', ({ name, algorithm, base }) => {
   it('has figures whose arrows are its messages, named, as far as they are known', async () => {
     let arrows = 0;
-    for (const seed of listSeeds(2)) {
+    for (const seed of listSeeds(2).concat(CRAMPED_SEEDS[name] ?? [])) {
       const { scenario } = generateFuzzTrial(
         { ...algorithm, variantNames: Object.values(base.params) },
         `figures-${seed}`,

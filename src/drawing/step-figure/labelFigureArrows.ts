@@ -128,13 +128,24 @@ class FigureLabeler {
     return add !== undefined;
   }
 
-  /** Names a group. A name with no room beside its arrows takes the nearest free place, which must be near if it is light. */
+  /**
+   * Names a group. A name with no room beside its arrows takes the nearest free place, which must be
+   * near if it is light. If there is none, a strong name is shortened.
+   */
   name(group: Group, name: string): void {
     const host = group[0]!;
     if (this.place(group, name, 'name') || host.weight === 'trail') return;
     const size = this.measure(group, name, SIZES[2]);
     const isStrong = host.weight === 'main';
     const free = this.placer.findAnywhere(group, size, isStrong ? Infinity : MAX_NAME_COST);
+    if (free !== null) return this.add(group, name, free);
+    if (!isStrong) return;
+    const { type, face } = host.message;
+    // An embedded protocol's types have a prefix, as in `raft/RequestVote`.
+    for (const text of [shorten(type.slice(type.indexOf('/') + 1)), face.initial]) {
+      const place = this.placer.findAnywhere(group, this.measure(group, text, SIZES[2]), Infinity);
+      if (place !== null) return this.add(group, text, place);
+    }
     const anchor = getPointOnCurve(host, 0.5);
     const { x, y, w, h } = this.bounds;
     const at = {
@@ -142,7 +153,7 @@ class FigureLabeler {
       y: Math.max(y + size.h / 2, Math.min(y + h - size.h / 2, anchor.y)),
     };
     const middle = { ...at, ...size, angle: 0, cost: 0, host, anchor, gap: 0, crossings: 0 };
-    if (free !== null || isStrong) this.add(group, name, free ?? middle);
+    this.add(group, name, middle);
   }
 }
 
