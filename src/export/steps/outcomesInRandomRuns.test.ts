@@ -121,3 +121,17 @@ describe.each(await loadAllAlgorithmVariants())('$name', ({ algorithm, base }) =
     expect(count).toBeGreaterThan(0);
   });
 });
+
+it('shows an outcome that has the time of a routine event', async () => {
+  const scenario = { algorithm: 'raft', nodes: 3, seed: '1' };
+  const calm = await openScenarioDocument(scenario);
+  calm.seekUs(2_000_000);
+  const { trace } = calm;
+  const heartbeatUs = trace.timeUs(trace.countAt(listOutcomes(calm)[0]!.us) - 1);
+  const commands = [{ atMs: (heartbeatUs + 1) / 1000, do: 'crash', node: 'leader' }];
+  const run = await openScenarioDocument({ ...scenario, commands });
+  run.seekUs(2_000_000);
+  const [outcome] = listOutcomes(run);
+  expect(outcome!.us).toBe(heartbeatUs);
+  checkOutcome(run, outcome!);
+});

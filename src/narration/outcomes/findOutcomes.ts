@@ -55,6 +55,9 @@ export function findOutcomeAt(run: RunView): Outcome | undefined {
   if (event === 0) return undefined;
   const isAfterRunsLastStep = (): boolean =>
     us === getRunEndUs(run.scenario) && findStepEvent(run, event - 1, 1) < 0;
-  if (run.trace.timeUs(event - 1) === us && !isAfterRunsLastStep()) return undefined;
-  return listOutcomes(run, event, event).find((one) => one.us <= us);
+  const isOnEvent = run.trace.timeUs(event - 1) === us && !isAfterRunsLastStep();
+  if (isOnEvent && (run.trace.isNotable(event - 1) || us === getRunEndUs(run.scenario)))
+    return undefined;
+  // A routine event can have the outcome's time.
+  return listOutcomes(run, event, event).find((one) => (isOnEvent ? one.us === us : one.us <= us));
 }
