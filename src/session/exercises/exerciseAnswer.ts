@@ -332,12 +332,16 @@ function countMessages(
   const winner = findLeadership(run, range[1])?.leader ?? null;
   const counts = countElection(run, definition, sends, range, winner);
   const conventions = getConventionValues(scenario, definition.conventions);
+  const isOnlyAboutLog = sends.length === 0 && startsWithLog(run);
   return {
     ...counts,
     uncounted: sends.length - counts.total,
     otherMessages: countByType(all.filter(({ index }) => !trace.isElectionMessage(index))),
-    conventions: listConventions(run, definition, conventions),
-    ...(sends.length === 0 && startsWithLog(run) && { isOnlyAboutLog: true }),
+    // The conventions on counting apply only to election messages.
+    conventions: listConventions(run, definition, conventions).filter(
+      ({ storedIn }) => !isOnlyAboutLog || storedIn !== 'counting',
+    ),
+    ...(isOnlyAboutLog && { isOnlyAboutLog }),
   };
 }
 

@@ -41,6 +41,8 @@ import { formatIds, orderNodes } from '../../../scenario/exercise/parseIds';
 import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
+import { countToEnd } from '../../../session/exercises/exerciseAnswer';
+import { runToEnd } from '../../../session/runToEnd';
 import type { Session } from '../../../session/types';
 import { applySameFaultsToComparedRuns } from '../../features/compare/applySameFaults';
 import { summarizeComparison } from '../../features/compare/summarizeComparison';
@@ -384,5 +386,12 @@ const VARIANTS = listExerciseAlgorithms().flatMap(({ id, variants }) =>
 );
 
 it.each(VARIANTS)('random exercises for $id $variant have one answer', async ({ id, variant }) => {
-  for (const seed of listSeeds(4, 30)) await expectOneAnswer(await drawExercise(id, variant, seed));
+  const drawn = await Promise.all(listSeeds(4, 30).map((seed) => drawExercise(id, variant, seed)));
+  // Without an election, there is no count. `oneLogAnswer.test.tsx` reads those answers.
+  const elections = drawn.filter(
+    ({ scenario, algorithm }) =>
+      !countToEnd(runToEnd(scenario, algorithm, () => []))?.isOnlyAboutLog,
+  );
+  expect(elections.length).toBeGreaterThan(drawn.length / 2);
+  for (const exercise of elections) await expectOneAnswer(exercise);
 });

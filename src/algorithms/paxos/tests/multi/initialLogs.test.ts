@@ -40,6 +40,17 @@ it('answers with the commits and the final logs if the leader is alive', async (
   ]);
 });
 
+it('lists the convention on crashed nodes only if there is an election to count', async () => {
+  const listConventions = async (leader?: string) => {
+    const commands = leader ? [] : [{ atMs: 0, do: 'timeout', node: 'Z' }];
+    const initial = { logs, down: ['X'], ...(leader && { leader }) };
+    const run = await runScenarioDocument({ ...multi, initial, commands });
+    return computeExerciseAnswer(run)!.conventions.map(({ id }) => id);
+  };
+  expect(await listConventions()).toContain('toCrashedNodes');
+  expect(await listConventions('Z')).not.toContain('toCrashedNodes');
+});
+
 it('needs a promise as high as any slot, not only the last', async () => {
   const loaded = await loadScenarioDocument(
     { ...multi, initial: { logs, terms: { X: 2 } } },
