@@ -119,6 +119,24 @@ it('elects a master although two pairs of replicas keep voting at different time
   expect(run.to(25_000).establishedLeaders()).toHaveLength(1);
 });
 
+it('does not draw a candidate’s own vote that was blocked, and so is not counted', () => {
+  const run = runChubbyScenarioDocument({
+    ...base,
+    params: { ...params, backoffMs: 1000 },
+    network: { delayMs: 10 },
+    disk: { writeMs: 2 },
+    commands: [
+      { atMs: 0, do: 'partition', groups: [['n1', 'n2', 'n3'], ['rest']] },
+      { atMs: 0, do: 'block', types: ['VOTE'] },
+      { atMs: 1, do: 'timeout', node: 'n1' },
+      { atMs: 5, do: 'unblock', types: ['VOTE'] },
+    ],
+  });
+  expect(listVoters(run.to(2), 'n1')).toEqual(['n1']);
+  expect(listVoters(run.to(50), 'n1')).toEqual(['n2', 'n3']);
+  expect(run.replica('n1').role).toBe('candidate');
+});
+
 describe('textbook timing', () => {
   const start = { atMs: 0, do: 'timeout', node: 'n1' };
   const solve = async (more: object) =>

@@ -10,8 +10,9 @@ function listCountedVotes(
   world: WorldView,
   self: NodeId,
 ): ReplicaState['votes'] | null {
-  // A candidate sends its own vote to itself, so `votes` gets it one event later.
-  if (s.role === 'candidate') return [{ node: self, granted: true }, ...s.votes];
+  // A candidate sends its own vote to itself, so `votes` gets it one event later, before any reply.
+  // If a reply comes first, that message was blocked, and the candidate does not count its own vote.
+  if (s.role === 'candidate') return s.votes.length > 0 ? s.votes : [{ node: self, granted: true }];
   const open = s.rounds.at(-1);
   if (open === undefined || open.acks.length >= getMajoritySize(world.candidates.length))
     return null;
