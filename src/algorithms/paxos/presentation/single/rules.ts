@@ -73,10 +73,7 @@ export const rules = {
       other:
         '{{node, Node}} restarts without knowing the chosen value. Unless it learns the value within {{ms, duration}}, it will start a ballot.',
     },
-    getValues: ({ step }) => {
-      const ms = findTimerDurationMs(step, 'retry');
-      return { ms: ms === null ? null : Math.ceil(ms) };
-    },
+    getValues: ({ step }) => ({ ms: findTimerDurationMs(step, 'retry') }),
   },
   ST4: {
     group: START,

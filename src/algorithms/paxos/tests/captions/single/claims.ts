@@ -24,7 +24,7 @@ const ownChecks = createStepPhraseChecks<SingleState, CommonParams>({
   'ST1.other': ({ getTimerUs }, { ms }) => getTimerUs('propose') === toUs(ms),
   'ST2 ST4': (at) => !isProposer(at),
   'ST3.*': ({ after }) => after.chosen === null,
-  'ST3.other': ({ getTimerUs }, { ms }) => Math.ceil(getTimerUs('retry') / 1000) === ms,
+  'ST3.other': ({ getTimerUs }, { ms }) => getTimerUs('retry') === toUs(ms),
   'ST5.true AD2.self*': ({ after, node }) => after.chosen === node,
   'ST5.false': ({ after }, { leader }) => after.chosen === leader,
   'RT2 AD3 CH3': ({ before, after }, { chosen }) =>
