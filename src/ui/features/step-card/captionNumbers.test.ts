@@ -70,16 +70,45 @@ const listRecordTexts = ({ scene }: Screen): readonly string[] =>
 const listTallies = (screen: Screen) =>
   listActors(screen).flatMap(({ label }) => (label?.tally?.unit === 'votes' ? label.tally : []));
 
+const formatDurations = ({ run }: Screen, all: readonly number[]): readonly string[] =>
+  all.map((us) => getTimeFormatter(run.scenario).duration(us));
+
 /** Lists the durations on the cards: timers, disk writes, and how long ago the cause was. */
-function listDurations({ run, cards }: Screen): readonly string[] {
-  const all = cards.flatMap(({ us, cause, timers, writeUs }) => [
+function listDurations(screen: Screen): readonly string[] {
+  const all = screen.cards.flatMap(({ us, cause, timers, writeUs }) => [
     ...timers.map((timer) => timer.us),
     ...(writeUs > 0 ? [writeUs] : []),
     ...(cause && 'timer' in cause && cause.origin
       ? [us - cause.origin.us, cause.origin.timerUs ?? []].flat()
       : []),
   ]);
-  return all.map((us) => getTimeFormatter(run.scenario).duration(us));
+  return formatDurations(screen, all);
+}
+
+/** Lists the lengths of the timers that the step sets, rounded to the unit that `getUnitUs` returns. */
+function listRoundedTimers(screen: Screen, getUnitUs: (us: number) => number): readonly string[] {
+  const all = screen.cards.flatMap(({ timers }) => timers.map(({ us }) => us));
+  return formatDurations(
+    screen,
+    all.map((us) => Math.round(us / getUnitUs(us)) * getUnitUs(us)),
+  );
+}
+
+/** A card gives the real time since a timer was set. This is the same interval on the node's clock. */
+function listLocalWaits(screen: Screen): readonly string[] {
+  const { run, cards } = screen;
+  const all = cards.flatMap(({ node, cause }) => {
+    if (node === null || cause?.by !== 'timer' || cause.origin === null) return [];
+    const setUs = run.step(cause.origin.event).world.node(node).clock.localUs;
+    return run.world.node(node).clock.localUs - setUs;
+  });
+  return formatDurations(screen, all);
+}
+
+/** Returns the largest of the parameters, as a lower limit may replace a setting. */
+function readSetting(screen: Screen, ...names: readonly string[]): readonly string[] {
+  const params = screen.run.world.params as { readonly [name: string]: number };
+  return formatDurations(screen, [Math.max(...names.map((name) => params[name]!))]);
 }
 
 /** Lists the new values of the changes whose kind or name matches. */
@@ -126,6 +155,39 @@ const UNTIMED = [
   'TTL of ',
   'every session timer to ',
 ];
+
+const DURATION = String.raw`(?<n>[\d.,]+\s(?:ms|s|min))\b`;
+
+/** The durations that no card shows exactly, by the words before them. */
+const DERIVED_DURATIONS = {
+  raftLease: {
+    before: 'valid for another ',
+    read: (screen) => listRoundedTimers(screen, (us) => (us < 20_000 ? 1 : 1000)),
+  },
+  renewDeadline: {
+    before: 'will step down in ',
+    read: (screen) => listRoundedTimers(screen, (us) => (us < 1_000_000 ? 1000 : 100_000)),
+  },
+  // A node keeps these as deadlines in its state, and sets no timer of that length.
+  sessionTimeout: {
+    before: 'is silent for |every session timeout to ',
+    read: (screen) => readSetting(screen, 'sessionTimeoutUs'),
+  },
+  lockDelay: {
+    before: 'has ended, so s\\d+ starts a lock-delay of ',
+    read: (screen) => readSetting(screen, 'lockDelayUs'),
+  },
+  leaseDuration: {
+    before: 'seen no renewal for ',
+    read: (screen) => readSetting(screen, 'leaseUs'),
+  },
+  ttl: {
+    before: 'grants (?:a lease|leases), valid for ',
+    read: (screen) => readSetting(screen, 'ttlUs', 'ttlLeastUs'),
+  },
+} satisfies { readonly [name: string]: Pick<Quantity, 'read'> & { readonly before: string } };
+
+const NOT_ON_CARDS = [...UNTIMED, ...Object.values(DERIVED_DURATIONS).map(({ before }) => before)];
 
 const QUANTITIES: { readonly [name: string]: Quantity } = {
   badge: {
@@ -227,7 +289,8 @@ const QUANTITIES: { readonly [name: string]: Quantity } = {
     read: (screen) => listTallies(screen).map(({ need }) => need),
   },
   votes: {
-    pattern: /(?:\bvotes and has (?:counted only )?|\(ha(?:s|ve) )(?<n>\d+)(?: so far|, need)/g,
+    pattern:
+      /(?:\bvotes and has (?:counted (?:only )?)?|\(ha(?:s|ve) )(?<n>\d+)(?: so far|, need)/g,
     read: (screen) => listTallies(screen).map(({ have }) => have),
   },
   majority: {
@@ -260,18 +323,32 @@ const QUANTITIES: { readonly [name: string]: Quantity } = {
   },
   followed: {
     pattern:
-      /(?<!not )\b(?:follows?|trusts?|sees? that|learns from s1 that|find) n(?<n>\d+)\b(?![^.]*then)/g,
-    read: (screen) =>
+      /(?<!not )\b(?<already>already )?(?:follows?|trusts?|sees? that|learns from s1 that|find) n(?<n>\d+)\b(?![^.]*then)/g,
+    read: (screen, { already }) =>
       [
         ...listActors(screen).map(({ belief }) => belief),
         // A node may change its leader twice in one step.
         ...screen.cards.map(({ changes }) => changes.find(({ what }) => what === 'leader')?.after),
+        // It may also hear from its leader, and then leave that leader.
+        ...screen.cards.map(({ changes }) =>
+          already ? changes.find(({ what }) => what === 'leader')?.before : null,
+        ),
       ].flatMap((id) => id?.slice(1) ?? []),
   },
   duration: {
-    pattern: new RegExp(`(?<![\\d.,]|${UNTIMED.join('|')})(?<n>[\\d.,]+\\s(?:ms|s|min))\\b`, 'g'),
+    pattern: new RegExp(
+      `(?<![\\d.,]|${NOT_ON_CARDS.join('|')})${DURATION}(?! on its own clock)`,
+      'g',
+    ),
     read: listDurations,
   },
+  localWait: { pattern: new RegExp(`${DURATION} on its own clock`, 'g'), read: listLocalWaits },
+  ...Object.fromEntries(
+    Object.entries(DERIVED_DURATIONS).map(([name, { before, read }]) => [
+      name,
+      { pattern: new RegExp(`(?:${before})${DURATION}`, 'g'), read },
+    ]),
+  ),
 };
 
 const EVENTS = 500;
@@ -340,11 +417,36 @@ const loadLogScenarios = async (): Promise<readonly object[]> =>
     });
 
 describe('a caption has the numbers of the cards beside it', async () => {
-  it.each(await loadAllAlgorithmVariants())('$name', async ({ algorithm, base }) => {
+  const variants = await loadAllAlgorithmVariants();
+
+  function generateScenario(name: string, seed: number): object {
+    const { algorithm, base } = variants.find((one) => one.name === name)!;
     const variant = { ...algorithm, variantNames: Object.values(base.params) };
-    await expectEqualNumbers(
-      listSeeds(6).map((seed) => generateFuzzTrial(variant, `numbers-${seed}`).scenario),
+    return generateFuzzTrial(variant, `numbers-${seed}`).scenario;
+  }
+
+  it.each(variants)('$name', ({ name }) =>
+    expectEqualNumbers(listSeeds(6).map((seed) => generateScenario(name, seed))),
+  );
+
+  it.each([
+    ['localWait', 'raft', 575_793_675, /\d+(?=\.\d\sms on its own clock)/g],
+    ['raftLease', 'raft', 575_793_684, /(?<=for another )\d+/g],
+    ['followed', 'bully textbook', 575_793_676, /(?<=already follows n)10(?=; n7)/g],
+    ['duration', 'paxos single', 575_793_675, /(?<=the value within )\d+/g],
+    ['sessionTimeout', 'zookeeper herd', 575_793_677, /(?<=silent for |timeout to )\d+/g],
+    ['votes', 'chubby', 575_793_692, /(?<=\(has )3(?=, needs 6)/g],
+    ['lockDelay', 'consul', 575_793_685, /(?<=lock-delay of \d,)\d+/g],
+    ['renewDeadline', 'kubernetes', 575_793_676, /(?<=step down in \d\.)\d/g],
+    ['leaseDuration', 'kubernetes', 575_793_687, /(?<=no renewal for )\d+/g],
+    ['ttl', 'etcd single-key', 575_793_688, /(?<=valid for \d,)\d+/g],
+  ])('a rare case, but not if it is off by one: %s', async (quantity, name, seed, planted) => {
+    const scenarios = [generateScenario(name, seed)];
+    await expectEqualNumbers(scenarios);
+    const { wrong } = await compareNumbers(scenarios, (text) =>
+      text.replaceAll(planted, (number) => String(Number(number) + 1)),
     );
+    expect(wrong).toContainEqual(expect.stringContaining(`, ${quantity} `));
   });
 
   it.each(['payments', 'orchestrator', 'register'])('%s', async (kind) => {
