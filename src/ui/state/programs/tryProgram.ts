@@ -118,7 +118,7 @@ export async function tryProgram(job: TrialJob): Promise<Outcome> {
   const outcome = queue.then(() => runOrRecall(job, source, language));
   // If the new worker fails to start, the next trial tries again and reports it.
   queue = Promise.allSettled([
-    outcome.then(() => 'scenario' in job && replaceFullWorker(language)),
+    outcome.then(() => ('scenario' in job ? replaceFullWorker(language) : undefined)),
   ]);
   return outcome;
 }
