@@ -106,7 +106,8 @@ function readSentence(app: App, maxChars: number, reservedChars: number): Captio
     withHint.length < availableChars;
   return {
     text: showsHint ? withHint : text,
-    when: us === null || isManual ? '' : times.instant(us),
+    // During playback, time passes even while messages are held, so the caption may describe the past.
+    when: us === null || (isManual && !playing) ? '' : times.instant(us),
     end,
     aloud: !playing || keyEvent !== null || held !== null,
   };
