@@ -9,6 +9,7 @@ import type { PlayerStore } from '../stores/playerStore';
 
 const MIN_CAPTION_MS = 1500;
 const RECHECK_MS = 250;
+const MAX_EVENTS_AHEAD = 2000;
 
 /** A count, or the node that makes one of many attempts, may change within one caption. */
 const identify = ({ phrase, keyEvent }: Caption): string =>
@@ -66,6 +67,8 @@ export class PlaybackCaptionTimer {
     const isUnchanged = this.unreadMs <= 0 || checked.us === session.playhead.us;
     if (held === null && checked.tick === tick && isUnchanged) return;
     this.checked = { tick, us: session.playhead.us };
+    // Playback may begin within an instant, whose key event is complete only after its last event.
+    if (this.shown === null) session.computeTo(session.playhead.us, MAX_EVENTS_AHEAD);
     const caption = this.describePresent();
     const key = identify(caption);
     if (this.shown === null || key !== identify(this.shown)) {

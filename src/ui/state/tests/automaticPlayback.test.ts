@@ -124,3 +124,15 @@ it('says why a replica does not follow the master after a partition heals', asyn
   expect(shown.map(({ key }) => key)).toContain('quiet.word.RENEW');
   expect(listFlashes()).toEqual([]);
 });
+
+it('names all nodes that start at once if playback begins after the first of them', async () => {
+  const { session, play, getCaption } = await startPlayback({
+    algorithm: 'echo',
+    nodes: 3,
+    params: { initiators: 'all' },
+  });
+  session.seekEvent(1);
+  expect(session.trace.length).toBe(1);
+  play(0.3);
+  expect(getCaption().phrase.key).toBe('narration:attemptMany');
+});
