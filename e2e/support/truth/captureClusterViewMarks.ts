@@ -33,6 +33,8 @@ export interface StageMarksSnapshot {
     readonly text: string;
     readonly x: number;
     readonly y: number;
+    readonly w: number;
+    readonly h: number;
   }[];
   /**
    * The SVG path data of the network links, keyed by drawing style. The arrows to ring successors
@@ -95,12 +97,15 @@ export function captureStageMarks(): StageMarksSnapshot {
     .map((pill) => {
       const [, x = '0', y = '0'] =
         /translate\(\s*(-?[\d.]+)[ ,]+(-?[\d.]+)/.exec(pill.getAttribute('transform') ?? '') ?? [];
+      const { width: w, height: h } = (pill as SVGGElement).getBBox();
       return {
         shape: /pill--(\w+)/.exec(pill.getAttribute('class') ?? '')?.[1] ?? '',
         signed: path('.pill-sign', pill) !== '',
         text: text(pill.querySelector('.pill-word')),
         x: Number(x),
         y: Number(y),
+        w,
+        h,
       };
     });
   return {

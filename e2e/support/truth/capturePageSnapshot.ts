@@ -31,8 +31,11 @@ export interface RenderedNodeSnapshot {
 
 export interface MessageLabelSnapshot {
   readonly text: string;
+  /** The center of the label. */
   readonly x: number;
   readonly y: number;
+  readonly w: number;
+  readonly h: number;
 }
 
 export interface PageSnapshot {
@@ -201,7 +204,8 @@ function capturePage(): Omit<PageSnapshot, 'marks' | 'steps'> {
     .filter((pill) => isShown(pill))
     .map((pill): MessageLabelSnapshot => {
       const [x, y] = getTranslation(pill);
-      return { text: text(pill.querySelector('.pill-word')), x, y };
+      const { width: w, height: h } = (pill as SVGGElement).getBBox();
+      return { text: text(pill.querySelector('.pill-word')), x, y, w, h };
     });
   const arrows = all('.fig-arrow', stage ?? document).map((arrow) => {
     const getEnd = (part: string) => {

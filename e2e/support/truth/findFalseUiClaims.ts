@@ -77,7 +77,9 @@ function checkClaim(claim: UiClaim, expected: ExpectedRunState): string | null {
     case 'messages': {
       const isFolded = (id: string): boolean => claim.drawn?.includes(id) === false;
       const flights = expected.flights.map((one) =>
-        isFolded(one.from) || isFolded(one.to) ? { ...one, routine: true } : one,
+        isFolded(one.from) || isFolded(one.to) || (claim.some && one.isBookkeeping)
+          ? { ...one, routine: true }
+          : one,
       );
       return checkMessageLabels(claim.words, claim.some, flights, claim.hearts);
     }

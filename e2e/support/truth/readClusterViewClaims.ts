@@ -11,9 +11,12 @@ import type {
 } from './capturePageSnapshot';
 
 type Point = Pick<MessageLabelSnapshot, 'x' | 'y'>;
+type LabelBox = Omit<MessageLabelSnapshot, 'text'>;
 
-/** The farthest that a message label may be drawn from the line between its sender and receiver. */
+/** The farthest that a message label's center may be from the line between its sender and receiver. */
 const MAX_PILL_OFFSET_PX = 70;
+/** The center of a wide label may be farther away, if its edge is this close to the line. */
+const MAX_PILL_GAP_PX = 2;
 
 /** Returns the counts of tags such as "5 more" and "+5". */
 export const readFolds = ({ figureTexts }: PageSnapshot): readonly number[] =>
@@ -158,13 +161,15 @@ function readFigure({ figure, nodes, papers }: PageSnapshot): readonly UiClaim[]
   });
 }
 
-function isNearLine({ x, y }: Point, from: Point, to: Point): boolean {
+function isNearLine({ x, y, w, h }: LabelBox, from: Point, to: Point): boolean {
   const [dx, dy] = [to.x - from.x, to.y - from.y];
   const length = Math.hypot(dx, dy) || 1;
   const offset = Math.abs((x - from.x) * dy - (y - from.y) * dx) / length;
   const along = ((x - from.x) * dx + (y - from.y) * dy) / (length * length);
   const slack = MAX_PILL_OFFSET_PX / length;
-  return offset <= MAX_PILL_OFFSET_PX && along >= -slack && along <= 1 + slack;
+  const gap = offset - (Math.abs(dy) * w + Math.abs(dx) * h) / 2 / length;
+  const isBeside = offset <= MAX_PILL_OFFSET_PX || gap <= MAX_PILL_GAP_PX;
+  return isBeside && along >= -slack && along <= 1 + slack;
 }
 
 /**
@@ -172,7 +177,7 @@ function isNearLine({ x, y }: Point, from: Point, to: Point): boolean {
  * be traveling. The way to a node on a paper may end at the paper's edge. A folded node has no place to check.
  */
 export function findLinksNearPoint(
-  at: Point,
+  at: LabelBox,
   { nodes, papers, twin }: PageSnapshot,
 ): readonly string[] {
   const isOnLane = (from: Point, to: Point): boolean =>

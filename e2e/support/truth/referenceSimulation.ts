@@ -58,6 +58,8 @@ export interface ExpectedInFlightMessage {
   readonly written: string;
   readonly short: string;
   readonly routine: boolean;
+  /** True if the algorithm declares it as bookkeeping, which has a label only if all messages do. */
+  readonly isBookkeeping: boolean;
   /** The message's index in send order. */
   readonly sent: number;
   /** True if the message is a rejection. */
@@ -313,7 +315,12 @@ export class ReferenceSimulation {
     const routine = presentation.routine(message);
     const refuses = saysNo(message);
     const asks = style?.shape === 'request' && !routine;
-    return { from, to, accessibleLabel: told, written, short, routine, sent, refuses, asks };
+    const isBookkeeping =
+      presentation.bookkeeping?.includes(message.type) === true &&
+      style?.shape !== 'refusal' &&
+      style?.shape !== 'announce';
+    const labels = { accessibleLabel: told, written, short };
+    return { from, to, ...labels, routine, isBookkeeping, sent, refuses, asks };
   }
 
   private word(key: string): string {

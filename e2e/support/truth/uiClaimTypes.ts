@@ -58,7 +58,7 @@ export type UiClaim = { readonly by: UiArea } & (
   | { readonly on: 'events'; readonly count: number }
   | { readonly on: 'instant'; readonly ms: number; readonly within: number }
   /**
-   * The labels of all messages in flight. If `some` is true, routine messages such as heartbeats
+   * The labels of all messages in flight. If `some` is true, routine and bookkeeping messages
    * may be missing. Otherwise exactly `hearts` of them are drawn without a label.
    */
   | {
