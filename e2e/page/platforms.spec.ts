@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { ConclavePage } from '../support/conclavePageObject';
 import { expect, FULL } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
+import { SHORTCUT_TABS } from '../support/shortcutsPageObject';
 import { test } from '../support/testServers';
 
 test.use({
@@ -34,8 +35,12 @@ test('a Mac is shown the keys that work on it', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await conclave.open();
   await page.keyboard.press('Shift+?');
-  await expect(conclave.dialog).toContainText('⌘ K');
-  await expect(conclave.dialog).not.toContainText(/Ctrl|Alt-/);
+  for (const [name, [heading]] of Object.entries(SHORTCUT_TABS)) {
+    await conclave.dialog.getByRole('tab', { name }).click();
+    await expect(conclave.dialog.getByRole('heading', { name: heading })).toBeVisible();
+    await expect(conclave.dialog).not.toContainText(/Ctrl|Alt-/);
+    if (name === 'General') await expect(conclave.dialog).toContainText('⌘ K');
+  }
   await page.keyboard.press('Escape');
   await expect(conclave.dialog).toBeHidden();
   await page.keyboard.press('Meta+k');
