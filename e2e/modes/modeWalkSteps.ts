@@ -327,7 +327,8 @@ export const STEPS: { readonly [name: string]: Step } = {
   'go back': {
     isPossible: async (tab) => {
       await tab.waitForUrlWrites();
-      return tab.page.evaluate('navigation.canGoBack');
+      // Back passes over the entry that a closed dialog has copied, and would then leave the site.
+      return tab.page.evaluate('navigation.currentEntry.index > (history.state?.covers ? 1 : 0)');
     },
     changesRun: true,
     restoresView: true,
