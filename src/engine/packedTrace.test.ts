@@ -1,3 +1,4 @@
+/** Tests that the trace keeps its contents however its columns grow. */
 import { expect, it } from 'vitest';
 import { EVENT_KIND_CODES, Trace } from './packedTrace';
 
