@@ -18,6 +18,7 @@ import type {
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { SvgElementPool, appendSvgChild } from './cachedSvgElements';
 import { CountdownBarPainter } from './countdownBarPainter';
+import { keepNodeOrder } from './keepNodeOrder';
 import { LogCellPainter } from './logCellPainter';
 
 interface LabelElements {
@@ -39,8 +40,12 @@ export class NodeLabelPainter {
 
   paint(scene: StageScene): void {
     for (const node of scene.nodes) this.paintLabel(node, scene);
-    if (this.parts.size <= scene.nodes.length) return;
-    const kept = new Set(scene.nodes.map((node) => node.id));
+    if (this.parts.size > scene.nodes.length)
+      this.removeExcept(new Set(scene.nodes.map((node) => node.id)));
+    keepNodeOrder(this.layer, this.parts, scene.nodes);
+  }
+
+  private removeExcept(kept: ReadonlySet<string>): void {
     for (const [id, parts] of this.parts) {
       if (kept.has(id)) continue;
       parts.root.element.remove();

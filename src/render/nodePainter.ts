@@ -6,6 +6,7 @@ import { getHaloRadius, getNodeIdFontPx, getNodeRadiusWithRing } from '../drawin
 import type { NodeDrawingData, StageScene } from '../drawing/types';
 import type { SvgElementFactory, CachedSvgElement } from './cachedSvgElements';
 import { appendSvgChild, roundToTenth } from './cachedSvgElements';
+import { keepNodeOrder } from './keepNodeOrder';
 import { buildCrownPath, getNodeShape } from './nodeIconPaths';
 import { STATUS_ICON_PATHS } from './stageSvgPaths';
 import { TimerRingPainter } from './timerRingPainter';
@@ -64,29 +65,7 @@ export class NodePainter {
     for (const node of scene.nodes) this.paintNode(this.getElements(node.id), node);
     if (this.parts.size > scene.nodes.length)
       this.removeExcept(new Set(scene.nodes.map((node) => node.id)));
-    this.reorder(scene.nodes);
-  }
-
-  /**
-   * Keeps the DOM order equal to the node order, which keyboard navigation and screen readers
-   * follow. A new run or unfolding may insert nodes between existing ones.
-   */
-  private reorder(nodes: readonly NodeDrawingData[]): void {
-    let at = 0;
-    for (const known of this.parts.keys()) {
-      if (known === nodes[at++]?.id) continue;
-      for (const { id } of nodes) {
-        const parts = this.getElements(id);
-        this.parts.delete(id);
-        this.parts.set(id, parts);
-        const { element } = parts.root;
-        // Moving an element takes its focus away. An exported element has no document.
-        const hasFocus = element.ownerDocument?.activeElement === element;
-        this.layer.element.appendChild(element);
-        if (hasFocus) element.focus();
-      }
-      return;
-    }
+    keepNodeOrder(this.layer, this.parts, scene.nodes);
   }
 
   /** Returns a node's button element, so that the caller can focus it. */

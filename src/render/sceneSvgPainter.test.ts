@@ -45,7 +45,7 @@ describe('SceneSvgPainter', () => {
     expect(open.map((one) => one.attributes.get('class'))).toEqual(['layer-nodes']);
   });
 
-  it('orders node elements correctly after switching to another run', async () => {
+  it('orders nodes and their labels correctly after switching to another run', async () => {
     const { svg, painter } = createPainter();
     for (const [nodes, clients] of [
       [3, 2],
@@ -55,8 +55,8 @@ describe('SceneSvgPainter', () => {
       const session = await createTestSession({ algorithm: 'chubby', nodes, params: { clients } });
       painter.paint(buildStageScene(session, createTestViewOptions(), cache));
       const left = svg.all().filter((one) => !one.attributes.has('removed'));
-      const ids = left.flatMap((one) => one.attributes.get('data-node') ?? []);
-      expect(ids).toEqual([...session.world.ids]);
+      for (const name of ['data-node', 'data-label'])
+        expect(left.flatMap((one) => one.attributes.get(name) ?? [])).toEqual(session.world.ids);
     }
   });
 
