@@ -44,15 +44,19 @@ test('does not report a stalled ring election as a safety violation', FULL, asyn
   await expect(checks).toBeFocused();
 });
 
-test('forgets the last announcement when another run opens', FULL, async ({ page }) => {
-  await page.clock.install();
-  const conclave = await openRun(page, (await findStaleLeaderMoment()).fragment);
-  await expect(conclave.caption).toContainText('n5 believes it is still the leader');
-  await stopClock(page);
-  await setUrlFragment(page, '#scenario=bully/two-leaders');
-  await runClock(page, 500);
-  await conclave.expectPlaying(true);
-  await expect(conclave.caption).not.toContainText('n5 believes it is still the leader');
+test.describe(() => {
+  test.use({ isolatedContext: true });
+
+  test('forgets the last announcement when another run opens', FULL, async ({ page }) => {
+    await page.clock.install();
+    const conclave = await openRun(page, (await findStaleLeaderMoment()).fragment);
+    await expect(conclave.caption).toContainText('n5 believes it is still the leader');
+    await stopClock(page);
+    await setUrlFragment(page, '#scenario=bully/two-leaders');
+    await runClock(page, 500);
+    await conclave.expectPlaying(true);
+    await expect(conclave.caption).not.toContainText('n5 believes it is still the leader');
+  });
 });
 
 test('names a stale leader, reports split brain and shows the highlight', async ({ page }) => {

@@ -59,20 +59,14 @@ test.describe(() => {
     tolerated: [/Failed to load resource|Failed to fetch .*figureModules/],
   });
 
-  test(
-    'a step is a frame if the code for figures cannot be loaded',
-    FULL,
-    async ({ page, context }) => {
-      const conclave = new ConclavePage(page);
-      await page.route(/figureModules/, (route) => route.abort());
-      // Online, the page would take the missing code for a new deployment, and reload.
-      await context.addInitScript(() =>
-        Object.defineProperty(navigator, 'onLine', { value: false }),
-      );
-      await stepToFirstOk(conclave);
-      await expect(conclave.node('n1')).toHaveAccessibleName(/waiting/i);
-      await expect(conclave.stage.locator('[data-mark=pill]:visible').first()).toBeVisible();
-      await expect(getLabels(conclave)).toHaveCount(0);
-    },
-  );
+  test('a step is a frame if the code for figures cannot be loaded', FULL, async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    await page.route(/figureModules/, (route) => route.abort());
+    // Online, the page would take the missing code for a new deployment, and reload.
+    await page.addInitScript(() => Object.defineProperty(navigator, 'onLine', { value: false }));
+    await stepToFirstOk(conclave);
+    await expect(conclave.node('n1')).toHaveAccessibleName(/waiting/i);
+    await expect(conclave.stage.locator('[data-mark=pill]:visible').first()).toBeVisible();
+    await expect(getLabels(conclave)).toHaveCount(0);
+  });
 });

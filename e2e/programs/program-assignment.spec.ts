@@ -237,30 +237,34 @@ test('a lab reopens with an unfinished file that was tested in it', FULL, async 
   await expect(editor.code).toContainText('unfinished');
 });
 
-test(
-  'Run tests applies the code while the starter is loading, also to an open Share dialog',
-  FULL,
-  async ({ page, context }) => {
-    const editor = new ProgramEditorPage(page);
-    await editor.preferJavaScript();
-    let release = (): void => undefined;
-    const held = new Promise<void>((resolve) => (release = resolve));
-    await context.route(/loadProgram/, (route) => held.then(() => route.continue()));
-    await page.goto('./#assignment=ring');
-    await expect(editor.panel).toContainText('Starting');
-    await editor.replaceCode(createRing(''));
-    await editor.runTests.click();
-    const conclave = new ConclavePage(page);
-    const share = new SharePage(conclave);
-    await share.open();
-    const outdated = await share.link.inputValue();
-    release();
-    await expect(share.link).not.toHaveValue(outdated, { timeout: 30_000 });
-    await page.keyboard.press('Escape');
-    await expect(editor.testSummary).toContainText(/All \d+ tests passed$/, { timeout: 30_000 });
-    await conclave.expectLeader('24');
-  },
-);
+test.describe(() => {
+  test.use({ isolatedContext: true });
+
+  test(
+    'Run tests applies the code while the starter is loading, also to an open Share dialog',
+    FULL,
+    async ({ page, context }) => {
+      const editor = new ProgramEditorPage(page);
+      await editor.preferJavaScript();
+      let release = (): void => undefined;
+      const held = new Promise<void>((resolve) => (release = resolve));
+      await context.route(/loadProgram/, (route) => held.then(() => route.continue()));
+      await page.goto('./#assignment=ring');
+      await expect(editor.panel).toContainText('Starting');
+      await editor.replaceCode(createRing(''));
+      await editor.runTests.click();
+      const conclave = new ConclavePage(page);
+      const share = new SharePage(conclave);
+      await share.open();
+      const outdated = await share.link.inputValue();
+      release();
+      await expect(share.link).not.toHaveValue(outdated, { timeout: 30_000 });
+      await page.keyboard.press('Escape');
+      await expect(editor.testSummary).toContainText(/All \d+ tests passed$/, { timeout: 30_000 });
+      await conclave.expectLeader('24');
+    },
+  );
+});
 
 test('the address bar names the lab, and never has its code', FULL, async ({ page }) => {
   const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];

@@ -29,7 +29,7 @@ export const PAUSED = { reducedMotion: 'reduce' } as const;
 
 export interface ConclaveFixtures {
   /**
-   * Gives the test its own browser context. Needed for permanent changes such as installing a fake
+   * Gives the test its own browser context. A shared one refuses lasting changes, such as a fake
    * clock.
    */
   readonly isolatedContext: boolean;
@@ -133,7 +133,17 @@ async function newContext(
   if (speedFactor !== 1) await context.addInitScript(speedUpClock, speedFactor);
   if (!runsIdleCallbacks)
     await context.addInitScript(() => void (window.requestIdleCallback = () => 0));
+  if (isShared) refuseLastingChanges(context);
   return one;
+}
+
+/** Such a change would reach the next test of this worker. After a stopped clock, its page would never draw. */
+function refuseLastingChanges(context: BrowserContext): void {
+  const refuse = (): never => {
+    throw new Error('This change would outlast the test. Add test.use({ isolatedContext: true }).');
+  };
+  Object.assign(context, { addInitScript: refuse, route: refuse, setOffline: refuse });
+  Object.assign(context.clock, { install: refuse, pauseAt: refuse });
 }
 
 /** Closes pages and clears storage and permissions for the next test. */
