@@ -9,6 +9,7 @@ import { getBox, getCenter } from '../support/geometry';
 import { GuaranteesDialog } from '../support/guaranteesPageObject';
 import { LessonPage } from '../support/lessonPageObject';
 import { FULL, expect, test } from '../support/playwrightFixtures';
+import { PresentationPage } from '../support/presentationPageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { chooseOption } from '../support/select';
 import { SettingsDialog } from '../support/settingsPageObject';
@@ -127,12 +128,13 @@ test(
     await expect(comparison.exit).toHaveCount(0);
     // Each press then reaches a stop at once.
     await page.emulateMedia({ reducedMotion: 'reduce' });
-    await page.keyboard.press('f');
+    const presentation = new PresentationPage(conclave);
+    await presentation.enter();
     const isComplete = async () => (await lesson.panel.textContent())?.includes('Lesson complete');
     for (let presses = 0; presses < 20 && (await isComplete()) !== true; presses++)
       await page.keyboard.press('PageDown');
     await expect(lesson.panel).toContainText('Lesson complete');
-    await page.keyboard.press('f');
+    await presentation.leave();
     await lesson.exit.click();
     await expect(conclave.stage, 'the comparison is restored').toHaveCount(2);
     await expect(comparison.exit).toBeVisible();
