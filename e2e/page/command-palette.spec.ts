@@ -28,6 +28,7 @@ test('finds commands, and Enter runs the highlighted one', FULL, async ({ page }
       ['wipe n2', /^n2: Crash and wipe disk/],
       ['many runs', /^Run many times/],
       ['slides', /^Slides/],
+      ['settings', /^Settings/],
       ['shortcuts', /^Show keyboard shortcuts/],
       ['next leader', /next leader/],
       ['demo', /^Make your own demo/],

@@ -1,4 +1,4 @@
-/** Synonyms that find a command in the palette, by action ID. Words in the label need no entry. */
+/** Synonyms that find a command in the palette, by action ID. A word of the label ranks higher if it is listed too. */
 export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   crash: 'kill fail',
   pause: 'freeze suspend',
@@ -33,7 +33,7 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   quiz: 'Moodle Canvas QTI LMS',
   whatIf: 'mutant remove rule mistake',
   batch: 'runs parameter sweep percentiles statistics chart plot complexity',
-  setup: 'setup options configuration workload',
+  setup: 'settings setup options configuration workload',
   exercise: 'textbook example homework exam question problem solve answer custom order logs zxid',
   lessons: 'syllabus course units',
   teach: 'lecturer material drafts',
