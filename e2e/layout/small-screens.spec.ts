@@ -217,6 +217,15 @@ test.describe('on a phone', () => {
         expect(Math.min(width, height)).toBeGreaterThanOrEqual(40);
     });
 
+    await test.step('the range of delays in Network settings fits one line', async () => {
+      await page.keyboard.press('a');
+      const getDelay = (end: string) => conclave.dialog.getByLabel(`${end} delay`);
+      await expect(getDelay('Maximum')).toBeVisible();
+      const [min, max] = await getBoxes(getDelay('Minimum').or(getDelay('Maximum')));
+      expect(max!.y).toBe(min!.y);
+      await conclave.closeDialog();
+    });
+
     await test.step('the More button gives access to settings, and the toolbar to scenarios', async () => {
       await conclave.moreOptions.tap();
       await conclave.menuItem('Settings').tap();
@@ -360,12 +369,13 @@ test.describe('at 720p', () => {
     await conclave.closeDialog();
 
     await conclave.chooseFromMenu('What if?');
-    const lastSwitch = dialog.getByRole('listitem').last();
-    await expect(lastSwitch).toBeVisible();
-    await expectFits(conclave, 'What if?');
-    await lastSwitch.getByRole('heading').click();
-    await expect(lastSwitch.getByRole('button').last()).toBeInViewport({ ratio: 0.95 });
-    await expectInViewWhileScrolling(conclave, 'Close');
+    const switches = dialog.getByRole('listitem');
+    await expect(switches).toHaveCount(7);
+    for (const one of await switches.all()) {
+      await one.getByRole('heading').click();
+      await expect(one.getByRole('button').last()).toBeInViewport({ ratio: 0.95 });
+      await expectFits(conclave, await one.getByRole('heading').innerText());
+    }
     await conclave.closeDialog();
 
     await open('New exercise with', 'Node IDs');
@@ -376,10 +386,21 @@ test.describe('at 720p', () => {
       ['Ring', 'clockwise'],
       ['ZooKeeper Fast Leader Election', 'Current epoch'],
       ['Echo', 'diameter'],
+      ['Wireless', 'Capacities'],
     ] as const) {
       await form.choose(algorithm);
       await expect(dialog.getByText(content).first()).toBeVisible();
       await expectFits(conclave, `an exercise of ${algorithm}`);
+    }
+    // The capacities stand side by side.
+    const capacities = dialog.getByRole('grid', { name: 'Capacities' }).getByRole('textbox');
+    for (const [key, to] of [
+      ['ArrowRight', 2],
+      ['ArrowLeft', 0],
+      ['Enter', 2],
+    ] as const) {
+      await capacities.nth(1).press(key);
+      await expect(capacities.nth(to)).toBeFocused();
     }
     await form.choose('Raft');
     await dialog.getByRole('textbox', { name: 'Node IDs' }).fill('S1-S12');

@@ -51,7 +51,12 @@ export function DialogHost({ open, isSidePanel }: DialogHostProps): ReactNode {
       <ExportNotices key={open} />
     </>
   );
-  if (isSidePanel) return <SidePanel label={title}>{renderContent}</SidePanel>;
+  if (isSidePanel)
+    return (
+      <SidePanel dialog={open} label={title}>
+        {renderContent}
+      </SidePanel>
+    );
   return (
     <Dialog
       className={`dialog--${Content === DIALOG_CONTENTS.exercise ? 'exercise' : open}`}

@@ -59,8 +59,12 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
   const headers = columns.map((column) =>
     typeof column === 'number' ? column + 1 : t(`exercise.column.${column}`, { unit }),
   );
-  const focusCell = ({ row, at }: CellPosition): void =>
-    table.current?.tBodies[0]?.rows[row]?.querySelectorAll('input')[at]?.focus();
+  // Rows of one cell stand side by side, so Left and Right also move from row to row.
+  const isInline = columns.length === 1;
+  const focusCell = ({ row, at }: CellPosition): void => {
+    const cells = table.current?.tBodies[0]?.rows[isInline ? row + at : row];
+    cells?.querySelectorAll('input')[isInline ? 0 : at]?.focus();
+  };
 
   const type = (row: number, column: GridColumn, text: string): void => {
     setRejectedLines(0);
@@ -142,11 +146,12 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
           {t(`exercise.gridHint.${kind}`, { unit, context: unit })}{' '}
           {others.includes('terms') && t('exercise.gridHint.auto')}
         </p>
-        <div className="exercise__grid" data-scrolls>
+        <div className="exercise__grid" data-inline={isInline} data-scrolls>
           <Table
             ref={table}
             className="table--compact"
             role="grid"
+            hideHeaders={isInline}
             aria-labelledby={id}
             aria-describedby={`${id}-hint`}
             columns={[t(kind === 'capacities' ? 'exercise.node' : 'exercise.server'), ...headers]}
