@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { Heading } from 'react-aria-components';
 import { useTranslation } from 'react-i18next';
 import type { DialogId } from '../../state/stores/globalUiStore';
+import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { SidePanel } from './SidePanel';
 import { DIALOG_CONTENTS } from './dialogContents';
@@ -39,6 +40,7 @@ export function DialogHost({ open, isSidePanel }: DialogHostProps): ReactNode {
   const close = (): void => pageStore.setState({ dialog: null });
   const Content = DIALOG_CONTENTS[open];
   const title = t(`${open}.title`);
+  useLayoutFlag('what-if', isSidePanel && open === 'whatIf');
   const renderContent = (onClose: () => void): ReactNode => (
     <>
       <div className="row row--spread dialog__head">
@@ -51,12 +53,7 @@ export function DialogHost({ open, isSidePanel }: DialogHostProps): ReactNode {
       <ExportNotices key={open} />
     </>
   );
-  if (isSidePanel)
-    return (
-      <SidePanel dialog={open} label={title}>
-        {renderContent}
-      </SidePanel>
-    );
+  if (isSidePanel) return <SidePanel label={title}>{renderContent}</SidePanel>;
   return (
     <Dialog
       className={`dialog--${Content === DIALOG_CONTENTS.exercise ? 'exercise' : open}`}

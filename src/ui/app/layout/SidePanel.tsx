@@ -4,17 +4,15 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import { useKeepFocusInside } from '../../lib/useKeepFocusInside';
 import { useApp } from '../../state/context/appContext';
-import type { DialogId } from '../../state/stores/globalUiStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 
 interface Props {
-  readonly dialog: DialogId;
   readonly label: string;
   /** Receives the function that closes the panel and returns the focus. */
   readonly children: (close: () => void) => ReactNode;
 }
 
-export function SidePanel({ dialog, label, children }: Props): ReactNode {
+export function SidePanel({ label, children }: Props): ReactNode {
   const { stores } = useApp();
   const panel = useRef<HTMLDivElement>(null);
   const [opener] = useState(document.activeElement);
@@ -32,7 +30,7 @@ export function SidePanel({ dialog, label, children }: Props): ReactNode {
     if (opener instanceof HTMLElement) opener.focus();
   };
   return (
-    <div className="panel side-panel" data-dialog={dialog}>
+    <div className="panel side-panel">
       <div
         ref={panel}
         className="dialog__body"

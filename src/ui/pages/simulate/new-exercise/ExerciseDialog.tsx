@@ -189,7 +189,11 @@ export function ExerciseDialog(): ReactNode {
       {!(hasTopology && draft.topology === 'edges') && (
         <IdsField {...field} isRing={presentation?.layout === 'ring'} hasGrid={hasGrid} />
       )}
-      <div className="exercise__servers" data-narrow-grid={hasNarrowGrid}>
+      <div
+        className="exercise__servers"
+        data-narrow-grid={hasNarrowGrid}
+        data-capacities={fields.includes('capacities')}
+      >
         {hasGrid && <ServerGrid {...field} unit={presentation?.logs?.unit ?? 'term'} />}
         {logsWarning !== null && (
           <p className="callout" role="alert">
