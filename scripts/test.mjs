@@ -22,16 +22,19 @@ const { runUnitTests } = await import('./lib/vitest.mjs');
 
 const KNIP = [resolveTool('knip/bin/knip.js'), '-c', 'config/knip.jsonc'];
 
-/** The static checks and the build are independent of each other, so they run in two parallel lanes. */
+/**
+ * The static checks and the build are independent of each other, so they run in two parallel lanes of equal length.
+ * The build mostly uses one core, so it runs beside the type checker, which uses both.
+ */
 const STATIC_CHECKS = [
   [
     createNodeStage('format', resolveTool('oxfmt/bin/oxfmt'), '--check'),
+    createNodeStage('build', resolveTool('vite/bin/vite.js'), 'build', '--logLevel', 'warn'),
     createNodeStage('lint', resolveTool('oxlint/bin/oxlint'), '-c', 'config/oxlint.config.js'),
     createNodeStage('lint Python', join(ROOT, 'scripts/lintPython.mjs')),
-    createNodeStage('unused code', ...KNIP),
-    createNodeStage('build', resolveTool('vite/bin/vite.js'), 'build', '--logLevel', 'warn'),
   ],
   [
+    createNodeStage('type check', join(ROOT, 'scripts/typecheck.mjs')),
     createNodeStage(
       'import rules',
       resolveTool('dependency-cruiser/bin/dependency-cruiser.mjs'),
@@ -39,7 +42,7 @@ const STATIC_CHECKS = [
       'config/dependency-cruiser.cjs',
       'src',
     ),
-    createNodeStage('type check', join(ROOT, 'scripts/typecheck.mjs')),
+    createNodeStage('unused code', ...KNIP),
     createNodeStage('unused files', ...KNIP, '--production', '--include', 'files'),
   ],
 ];
