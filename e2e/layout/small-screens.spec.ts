@@ -371,11 +371,13 @@ test.describe('at 720p', () => {
     await conclave.chooseFromMenu('What if?');
     const switches = dialog.getByRole('listitem');
     await expect(switches).toHaveCount(7);
+    await expectFits(conclave, 'What if?');
     for (const one of await switches.all()) {
       await one.getByRole('heading').click();
       await expect(one.getByRole('button').last()).toBeInViewport({ ratio: 0.95 });
       await expectFits(conclave, await one.getByRole('heading').innerText());
     }
+    await expectInViewWhileScrolling(conclave, 'Close');
     await conclave.closeDialog();
 
     await open('New exercise with', 'Node IDs');
@@ -392,7 +394,7 @@ test.describe('at 720p', () => {
       await expect(dialog.getByText(content).first()).toBeVisible();
       await expectFits(conclave, `an exercise of ${algorithm}`);
     }
-    // The capacities stand side by side.
+    // The capacities are shown side by side.
     const capacities = dialog.getByRole('grid', { name: 'Capacities' }).getByRole('textbox');
     for (const [key, to] of [
       ['ArrowRight', 2],
