@@ -59,8 +59,8 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
   const headers = columns.map((column) =>
     typeof column === 'number' ? column + 1 : t(`exercise.column.${column}`, { unit }),
   );
-  // Rows of one cell stand side by side, so Left and Right also move from row to row.
-  const isInline = columns.length === 1;
+  // Capacities are shown side by side, so Left and Right also move between nodes.
+  const isInline = kind === 'capacities';
   const focusCell = ({ row, at }: CellPosition): void => {
     const cells = table.current?.tBodies[0]?.rows[isInline ? row + at : row];
     cells?.querySelectorAll('input')[isInline ? 0 : at]?.focus();
@@ -146,7 +146,7 @@ export function ServerGrid(props: FieldProps & { readonly unit: string }): React
           {t(`exercise.gridHint.${kind}`, { unit, context: unit })}{' '}
           {others.includes('terms') && t('exercise.gridHint.auto')}
         </p>
-        <div className="exercise__grid" data-inline={isInline} data-scrolls>
+        <div className="exercise__grid" data-scrolls>
           <Table
             ref={table}
             className="table--compact"
