@@ -436,9 +436,14 @@ export function createUnarmedTimer(part: number, name: string, key: string): Tim
   };
 }
 
-/** A spread would give the copy another shape than the original, which slows down every timer. */
+/**
+ * A spread would give the copy another shape than the original, which slows down every timer.
+ * `Object.assign` keeps the shape, but is slow enough to dominate a snapshot.
+ */
 function copyTimer(slot: TimerSlot): TimerSlot {
-  return Object.assign(createUnarmedTimer(slot.part, slot.name, slot.key), slot);
+  const { part, name, word, key, armed, setUs, dueUs, localUs, byHand, seq } = slot;
+  const { entryUs, entrySeq } = slot;
+  return { part, name, word, key, armed, setUs, dueUs, localUs, byHand, seq, entryUs, entrySeq };
 }
 
 export function getNodeLocalTime(actor: Actor, us: Micros): Micros {
