@@ -1,6 +1,6 @@
 /**
- * The packed trace, which stores every event in typed-array columns (about 16 bytes per event and
- * 24 per send). Details such as fields, rules, notes and states are not stored; they are recomputed
+ * The packed trace, which stores every event in typed-array columns (19 bytes per event and
+ * 27 per send). Details such as fields, rules, notes and states are not stored; they are recomputed
  * by replay.
  */
 import type {
@@ -91,6 +91,7 @@ export class Trace {
   private sendType = new Uint8Array(1024);
   private sendCopy = new Uint8Array(1024);
   private sendElection = new Uint8Array(1024);
+  private sendRoutine = new Uint8Array(1024);
   private sendNumber = new Uint32Array(1024);
   private sendDue = new Float64Array(1024);
   private sendEnd = new Int32Array(1024);
@@ -166,6 +167,7 @@ export class Trace {
     this.sendNumber[at] = number;
     this.sendCopy[at] = copy ? 1 : 0;
     this.sendElection[at] = 0;
+    this.sendRoutine[at] = 0;
     this.sendDue[at] = dueUs;
     this.sendEnd[at] = -1;
     this.sendFate[at] = 0;
@@ -176,6 +178,7 @@ export class Trace {
     this.sendFrom = growColumn(this.sendFrom, length);
     this.sendTo = growColumn(this.sendTo, length);
     this.sendType = growColumn(this.sendType, length);
+    this.sendRoutine = growColumn(this.sendRoutine, length);
     this.sendNumber = growColumn(this.sendNumber, length);
     this.sendCopy = growColumn(this.sendCopy, length);
     this.sendElection = growColumn(this.sendElection, length);
@@ -200,6 +203,10 @@ export class Trace {
 
   markElectionMessage(sent: number): void {
     this.sendElection[sent] = 1;
+  }
+
+  markRoutine(sent: number): void {
+    this.sendRoutine[sent] = 1;
   }
 
   /**
@@ -281,6 +288,14 @@ export class Trace {
     return this.sendElection[sent] === 1;
   }
 
+  isRoutine(sent: number): boolean {
+    return this.sendRoutine[sent] === 1;
+  }
+
+  countSendsBefore(event: number): number {
+    return event < this.length ? (this.firstSend[event] as number) : this.sends;
+  }
+
   /**
    * Returns the link on which a message was sent, encoded from node indices as `from * 256 + to`.
    */
@@ -308,7 +323,6 @@ export class Trace {
     const actor = this.actorOf(number);
     const ref = this.refs[number] as number;
     const message = this.messageOf(number);
-    const next = number + 1 < this.length ? (this.firstSend[number + 1] as number) : this.sends;
     return {
       number,
       us: this.time[number] as number,
@@ -317,7 +331,7 @@ export class Trace {
       message: message < 0 ? null : message,
       timer: kind === 'timer' ? (this.timers[ref] ?? null) : null,
       command: kind === 'command' && ref >= 0 ? ref : null,
-      sends: [this.firstSend[number] as number, next],
+      sends: [this.firstSend[number] as number, this.countSendsBefore(number + 1)],
     };
   }
 

@@ -4,23 +4,32 @@ import { algorithm as raft } from '../algorithms/raft/index';
 import { runToEnd } from '../session/runToEnd';
 import { isRoutineMessage } from './markNotableEvent';
 
+const run = runToEnd(
+  {
+    v: 2,
+    algorithm: 'raft',
+    nodes: 5,
+    seed: '1',
+    untilMs: 2000,
+    network: { loss: 0.1, duplicate: 0.1 },
+    commands: [
+      { atMs: 500, do: 'pause', node: 'any', forMs: 300 },
+      { atMs: 1000, do: 'crash', node: 'leader' },
+    ],
+  },
+  raft,
+  () => [],
+);
+
+it('flags exactly the routine messages, including broadcasts and duplicates', () => {
+  const sends = Array.from({ length: run.trace.sends }, (_, sent) => sent);
+  const flagged = sends.filter((sent) => run.trace.isRoutine(sent));
+  expect(flagged).toEqual(sends.filter((sent) => isRoutineMessage(raft, run.message(sent))));
+  expect(flagged.some((sent) => run.trace.isCopy(sent))).toBe(true);
+  expect(flagged.length).toBeLessThan(sends.length);
+});
+
 it('flags exactly the message events that have a fact or more than routine messages', () => {
-  const run = runToEnd(
-    {
-      v: 2,
-      algorithm: 'raft',
-      nodes: 5,
-      seed: '1',
-      untilMs: 2000,
-      network: { loss: 0.1, duplicate: 0.1 },
-      commands: [
-        { atMs: 500, do: 'pause', node: 'any', forMs: 300 },
-        { atMs: 1000, do: 'crash', node: 'leader' },
-      ],
-    },
-    raft,
-    () => [],
-  );
   const steps = Array.from({ length: run.trace.length }, (_, event) => run.step(event)).filter(
     ({ message }) => message !== null,
   );

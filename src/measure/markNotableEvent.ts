@@ -1,6 +1,9 @@
-/** Flags the events that are more than routine while a run is computed, so that finding them needs no replay. */
+/**
+ * Flags routine messages, and the events that are more than routine, while a run is computed, so that
+ * telling them apart needs no replay.
+ */
 import type { Trace } from '../engine/packedTrace';
-import type { Algorithm, AnyMessage, EventKind, Fact, Step, StepEffect } from '../engine/protocol';
+import type { Algorithm, AnyMessage, EventKind, Fact, Step } from '../engine/protocol';
 
 const NOTABLE_KINDS: readonly EventKind[] = ['start', 'command', 'restart', 'request', 'act'];
 
@@ -13,30 +16,36 @@ export function isRoutineMessage({ presentation }: Algorithm, message: AnyMessag
   return shape !== 'refusal' && (isRoutine || shape !== 'announce');
 }
 
-function sendsOnlyRoutineMessages(algorithm: Algorithm, effects: readonly StepEffect[]): boolean {
+/** Returns true if all of the step's messages are routine. */
+function markRoutineMessages(algorithm: Algorithm, { effects }: Step, trace: Trace): boolean {
   let previous: AnyMessage | undefined;
+  let isRoutine = true;
+  let areAllRoutine = true;
   for (const effect of effects) {
+    if (effect.do !== 'send' || effect.sent < 0) continue;
     // A broadcast sends the same message many times.
-    if (effect.do !== 'send' || effect.sent < 0 || effect.message === previous) continue;
-    if (!isRoutineMessage(algorithm, effect.message)) return false;
+    if (effect.message !== previous) isRoutine = isRoutineMessage(algorithm, effect.message);
     previous = effect.message;
+    if (isRoutine) trace.markRoutine(effect.sent);
+    else areAllRoutine = false;
   }
-  return true;
+  return areAllRoutine;
 }
 
 /** `facts` are all facts of the run so far, including the step's. */
 export function markNotableEvent(
   algorithm: Algorithm,
-  { event, message, effects }: Step,
+  step: Step,
   facts: readonly Fact[],
   trace: Trace,
 ): void {
+  const { event, message } = step;
+  const sendsOnlyRoutine = markRoutineMessages(algorithm, step, trace);
   const isNotable =
+    !sendsOnlyRoutine ||
     facts.at(-1)?.event === event.number ||
     (event.message === null || message === null
       ? NOTABLE_KINDS.includes(event.kind)
-      : // An event that is not notable has sent only routine messages.
-        trace.isNotable(trace.sentByOf(event.message)) && !isRoutineMessage(algorithm, message)) ||
-    !sendsOnlyRoutineMessages(algorithm, effects);
+      : !trace.isRoutine(event.message));
   if (isNotable) trace.markNotable(event.number);
 }

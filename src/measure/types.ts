@@ -40,6 +40,10 @@ export interface TraceView {
   isCopy(sent: number): boolean;
   /** True if the algorithm counts this message as an election message. */
   isElectionMessage(sent: number): boolean;
+  /** True if the message, judged by content alone, is traffic that recurs in a healthy cluster. */
+  isRoutine(sent: number): boolean;
+  /** Returns the number of messages that the events before this one sent. */
+  countSendsBefore(event: number): number;
   /** False for an event that only handles routine traffic, and changes no role, leader or link. */
   isNotable(event: number): boolean;
   /** Returns the nearest notable event, starting at `from` in the direction `by`, or -1. */

@@ -65,12 +65,6 @@ function heldObstacles(
   });
 }
 
-/** Returns the number of messages sent up to the playhead. */
-function countSendsAtPlayhead(run: RunView): number {
-  const { event } = run.playhead;
-  return event < run.trace.length ? run.trace.event(event).sends[0] : run.trace.sends;
-}
-
 /**
  * Returns the latest series of non-routine messages whose flights overlap in time, in send order.
  */
@@ -78,7 +72,7 @@ function getBurstMessages(run: RunView, all: boolean): readonly MessageToLayOut[
   const { trace, playhead } = run;
   const isDrawn = (one: SentMessageRecord): boolean =>
     one.from !== one.to && (all || wasNotableWhenSent(run, one));
-  const end = countSendsAtPlayhead(run);
+  const end = run.trace.countSendsBefore(run.playhead.event);
   let [start, earliest] = [end, playhead.us];
   const longest = run.delayUs.max;
   const first = Math.max(0, (Math.floor(end / SEND_BLOCK_SIZE) - 1) * SEND_BLOCK_SIZE);

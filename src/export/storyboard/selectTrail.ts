@@ -182,7 +182,7 @@ function createTrail(
 export function selectTrails(run: RunView, from: number, until: number): readonly Trail[] {
   const { trace } = run;
   const hops: FigureMessage[] = [];
-  const [start, end] = [trace.event(from).sends[0], trace.event(until - 1).sends[1]];
+  const [start, end] = [trace.countSendsBefore(from), trace.countSendsBefore(until)];
   for (let sent = start; sent < end; sent++) {
     if (!trace.isElectionMessage(sent)) continue;
     const message = readMessage(run, sent);

@@ -18,7 +18,6 @@ import {
 } from './diagnoseMissingQuorum';
 import { explainWhyNodeLeads } from './explainLeadershipStatus';
 import { scenarioHighlightHooks } from '../key-events/keyEventList';
-import { isRoutineMessage } from '../../measure/markNotableEvent';
 import { formatNameList, createNarrationPhrase } from '../phraseFormat';
 import { hasRounds } from '../rounds/rounds';
 import { findWorkingLeader, listClaimants } from './workingLeader';
@@ -156,7 +155,7 @@ function findStrandedNodes(run: RunView): StuckClusterDiagnosis | null {
   // Between a restart and its first step, a node has no role.
   const isQuiet = (): boolean =>
     world.ids.map(world.node).every(({ up, role }) => !up || role !== '') &&
-    run.flights().every(({ message }) => isRoutineMessage(run.algorithm, message));
+    run.flights().every(({ sent }) => run.trace.isRoutine(sent));
   if (leader === undefined) return null;
   if (other === undefined) return stranded && isQuiet() ? stranded(world, leader) : null;
   // An exercise ends with its result. A command and a highlight keep their own captions.

@@ -3,54 +3,14 @@
  * depends on what later happens to a message in flight.
  */
 import type { AnyMessage, NodeId, SentMessageRecord, Micros } from '../../engine/protocol';
-import { isRoutineMessage } from '../../measure/markNotableEvent';
 import type { InFlightMessage, RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import type { LeaderBelief } from '../runHistoryIndex';
 
-/**
- * Classification of a message by its content alone: 0 is not yet classified, 1 is routine, 2 is
- * never routine, 3 is routine and says nothing about the leader.
- */
-const ROUTINE = 1;
-const SPECIAL = 2;
-const BOOKKEEPING = 3;
-
-interface MessageKindCache {
-  readonly revision: number;
-  kinds: Uint8Array;
-  /** The number of sent messages when the messages in flight were last classified. */
-  end: number;
-}
-
-const caches = new WeakMap<RunView, MessageKindCache>();
-
-function getMessageKindCache(run: RunView, size: number): MessageKindCache {
-  let cache = caches.get(run);
-  if (cache === undefined || cache.revision !== run.revision) {
-    cache = { revision: run.revision, kinds: new Uint8Array(Math.max(1024, size)), end: -1 };
-    caches.set(run, cache);
-  }
-  if (cache.kinds.length < size) {
-    const wider = new Uint8Array(size * 2);
-    wider.set(cache.kinds);
-    cache.kinds = wider;
-  }
-  return cache;
-}
-
-/** Classifies a message by its send index using `isRoutineMessage`, and caches the result. */
-function classifyMessage(run: RunView, sent: number, message?: AnyMessage): number {
-  const { kinds } = getMessageKindCache(run, Math.max(run.trace.sends, sent + 1));
-  const known = kinds[sent] ?? 0;
-  if (known !== 0) return known;
-  const content = message ?? run.message(sent);
-  const routine = run.algorithm.presentation.bookkeeping?.includes(content.type)
-    ? BOOKKEEPING
-    : ROUTINE;
-  const kind = isRoutineMessage(run.algorithm, content) ? routine : SPECIAL;
-  kinds[sent] = kind;
-  return kind;
+/** True for a routine message that says nothing about the leader. */
+function isBookkeeping({ trace, algorithm }: RunView, sent: number): boolean {
+  const types = algorithm.presentation.bookkeeping;
+  return types !== undefined && trace.isRoutine(sent) && types.includes(trace.typeOf(sent));
 }
 
 /**
@@ -72,11 +32,9 @@ export function isNotableMessage(
   message: SentMessageRecord | InFlightMessage,
   event = run.playhead.event,
 ): boolean {
-  if ('message' in message) {
-    if (classifyMessage(run, message.sent, message.message) === SPECIAL) return true;
-    return isInformative(run, message.sent, message, event);
-  }
-  if (classifyMessage(run, message.index) === SPECIAL) return true;
+  if ('message' in message)
+    return !run.trace.isRoutine(message.sent) || isInformative(run, message.sent, message, event);
+  if (!run.trace.isRoutine(message.index)) return true;
   const { endedBy, fate, to } = message;
   if (endedBy < 0 || endedBy >= event) return isInformative(run, message.index, message, event);
   const history = getRunHistory(run);
@@ -89,8 +47,7 @@ export function isNotableMessage(
  * to it later.
  */
 export function wasNotableWhenSent(run: RunView, sent: SentMessageRecord): boolean {
-  if (classifyMessage(run, sent.index) === SPECIAL) return true;
-  return isInformative(run, sent.index, sent, sent.sentBy + 1);
+  return !run.trace.isRoutine(sent.index) || isInformative(run, sent.index, sent, sent.sentBy + 1);
 }
 
 /**
@@ -104,7 +61,7 @@ function isInformative(
   { from, to }: { readonly from: NodeId; readonly to: NodeId },
   events: number,
 ): boolean {
-  if (classifyMessage(run, sent) === BOOKKEEPING) return false;
+  if (isBookkeeping(run, sent)) return false;
   const history = getRunHistory(run);
   if (!history.isCandidate(to)) return false;
   const sender = history.node(from);
@@ -117,10 +74,8 @@ function isInformative(
 }
 
 /** Counts the messages sent at or before `us`. Their send indexes are [0, count). */
-export function countSentUntil(run: RunView, us: Micros): number {
-  const { trace } = run;
-  const count = trace.countAt(us);
-  return count < trace.length ? trace.event(count).sends[0] : trace.sends;
+export function countSentUntil({ trace }: RunView, us: Micros): number {
+  return trace.countSendsBefore(trace.countAt(us));
 }
 
 /**
@@ -136,31 +91,17 @@ export function hasNotableMessageInFlight(
   const end = countSentUntil(run, us);
   const first = countSentUntil(run, us - spanUs);
   if (first === end) return false;
-  if (us === run.playhead.us) classifyMessagesInFlight(run, end);
-  const { kinds } = getMessageKindCache(run, run.trace.sends);
   const history = getRunHistory(run);
   const events = run.trace.countAt(us);
   const agreed = history.agreed.at(us);
   for (let index = end - 1; index >= first; index--) {
-    if (agreed && kinds[index] === ROUTINE) continue;
+    if (agreed && run.trace.isRoutine(index)) continue;
     const sent = run.trace.sent(index);
     if (sent.endedBy >= 0 && sent.endedUs <= us) continue;
-    const isNotable =
-      classifyMessage(run, index) === SPECIAL || isInformative(run, index, sent, events);
+    const isNotable = !run.trace.isRoutine(index) || isInformative(run, index, sent, events);
     if (isNotable && !isIgnored?.(run, sent.sentBy)) return true;
   }
   return false;
-}
-
-/**
- * Classifies the messages now in flight as routine or not. Doing this now avoids replaying the run
- * later to read their content.
- */
-function classifyMessagesInFlight(run: RunView, end: number): void {
-  const cache = getMessageKindCache(run, run.trace.sends);
-  if (cache.end === end) return;
-  cache.end = end;
-  for (const { sent, message } of run.flights()) classifyMessage(run, sent, message);
 }
 
 /**
@@ -195,12 +136,7 @@ export function isUnusedReply(run: RunView, event: number): boolean {
   if (sent < 0 || algorithm.program !== undefined || history.hasFacts(event)) return false;
   const message = readEndedMessage(run, event);
   const shape = algorithm.presentation.messages[message.type]?.(message).shape;
-  if (
-    shape !== 'answer' &&
-    shape !== 'grant' &&
-    classifyMessage(run, sent, message) !== BOOKKEEPING
-  )
-    return false;
+  if (shape !== 'answer' && shape !== 'grant' && !isBookkeeping(run, sent)) return false;
   const { fate, to } = trace.sent(sent);
   if (trace.kind(event) !== 'deliver') return trace.kind(event) === 'drop' && fate === 'crashed';
   // A late answer can show that its receiver was wrong to declare itself the leader.
@@ -216,7 +152,5 @@ export function isUnusedReply(run: RunView, event: number): boolean {
 export function endsElectionMessage(run: RunView, event: number): boolean {
   const sent = run.trace.messageOf(event);
   if (sent < 0 || !run.trace.isElectionMessage(sent)) return false;
-  return (
-    isNotableEvent(run, event) && !isRoutineMessage(run.algorithm, readEndedMessage(run, event))
-  );
+  return !run.trace.isRoutine(sent) && isNotableEvent(run, event);
 }

@@ -84,7 +84,7 @@ const MAX_READ_MESSAGES = 5000;
 /** Counts the messages sent during a band, all of which are routine. */
 export function countBandTraffic({ trace }: RunView, { first, until }: EventRange): BandTraffic {
   const [from, to] =
-    first < until ? [trace.event(first).sends[0], trace.event(until - 1).sends[1]] : [0, 0];
+    first < until ? [trace.countSendsBefore(first), trace.countSendsBefore(until)] : [0, 0];
   const count = to - from;
   if (count === 0 || count > MAX_READ_MESSAGES) return { count, type: null, lost: null };
   let type: string | null = trace.typeOf(from);
