@@ -33,10 +33,11 @@ export const MAX_EVENTS_PER_FRAME = 2000;
 
 /**
  * A long seek simulates events in batches until the frame's time budget or batch limit is reached.
+ * Batches are small, because the first events are many times slower, until the engine is compiled.
  */
-const SEEK_BATCH_SIZE = 1000;
+const SEEK_BATCH_SIZE = 100;
 const SEEK_BUDGET_MS = 8;
-const MAX_SEEK_BATCHES_PER_FRAME = 16;
+const MAX_SEEK_BATCHES_PER_FRAME = 160;
 /** A seek across this many events probably ends in a chapter that has not been read yet. */
 const FAR_SEEK_EVENTS = 20_000;
 

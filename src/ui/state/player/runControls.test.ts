@@ -3,7 +3,7 @@
  *
  * @module-tag full
  */
-import { beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import { loadAlgorithm } from '../../../algorithms/registry';
 import { loadProperties } from '../../../properties/registry';
 import type { Scenario } from '../../../scenario/types';
@@ -215,6 +215,18 @@ describe('playback', () => {
     expect(percents.at(-1)).toBeNull();
     expect(percents.slice(0, -1)).toEqual([...percents.slice(0, -1)].sort((a, b) => a! - b!));
     expect(percents[0]).not.toBeNull();
+  });
+
+  it('keeps each frame of a long seek short while events are slow', async () => {
+    const { session, controls, paint } = await setUp({ untilMs: 600_000 });
+    // An event takes 0.1 ms, as it does before the browser has compiled the engine.
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => session.trace.length / 10);
+    onTestFinished(() => clock.mockRestore());
+    controls.toEnd();
+    const fromMs = performance.now();
+    paint(16);
+    expect(performance.now() - fromMs).toBeGreaterThan(0);
+    expect(performance.now() - fromMs).toBeLessThan(1000 / 60);
   });
 
   it('goes to the last event of an exercise, which has no end time', async () => {
