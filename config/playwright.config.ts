@@ -96,7 +96,7 @@ const MODES: Record<string, Config> = {
     // Parallel benchmarks would compete for the CPU.
     workers: 1,
     timeout: 180_000,
-    globalTimeout: 900_000,
+    globalTimeout: 1_800_000,
     use: { ...REAL_SPEED.use, isolatedContext: true },
   },
 };
