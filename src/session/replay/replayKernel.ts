@@ -14,7 +14,7 @@ import type { RunRecorder } from './runRecorder';
  */
 const COPYING_OBSERVER = { trace: null, facts: null, onStep: () => undefined } as const;
 /**
- * While rewinding, checkpoints are saved at least this many events apart, so that the next step
+ * While stepping back, checkpoints are saved at least this many events apart, so that the next step
  * back is fast.
  */
 const MIN_CHECKPOINT_SPACING = 64;
@@ -52,6 +52,8 @@ export class ReplayKernel {
     // Do not skip ahead to a snapshot if the caller wants to see every step.
     const mayJump = onStep === null && kernel.events < frame.events;
     const restores = isRewinding || mayJump;
+    // A step back is usually followed by another. A far jump is not, so it needs no checkpoints.
+    const isSteppingBack = isRewinding && kernel.events - events <= this.recorder.keyframes.spacing;
     if (restores) kernel.restore(frame.snapshot);
     if (kernel.events === events) return;
     if (onStep !== null) kernel.observe({ ...COPYING_OBSERVER, onStep, reasons: true });
@@ -61,7 +63,7 @@ export class ReplayKernel {
       if (!kernel.step()) {
         throw new Error(`Replay ended after ${kernel.events} of ${events} events`);
       }
-      if (isRewinding) this.saveCheckpoint();
+      if (isSteppingBack) this.saveCheckpoint();
     }
   }
 
