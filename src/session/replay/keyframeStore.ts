@@ -1,15 +1,20 @@
 /**
  * Keyframes are snapshots from which any past event can be reached with a short replay. At most 512
- * are kept, fewer if many messages are in flight. When the store is full, every other keyframe is
- * dropped and the spacing doubles.
+ * are kept, fewer if many messages are in flight. When the store is full, or will be before the run
+ * ends, every other keyframe is dropped and the spacing doubles.
  */
 import type { KernelSnapshot } from '../../engine/kernel';
+import type { Micros } from '../../engine/protocol';
 import type { PropertyMonitorSnapshot } from '../../properties/propertyMonitor';
 
 export const MAX_KEYFRAMES = 512;
 export const INITIAL_KEYFRAME_SPACING = 256;
 /** The approximate limit on in-flight messages stored across all snapshots. */
 const MAX_RETAINED_MESSAGES = 200_000;
+/** A forecast from fewer keyframes would mostly reflect the first election. */
+const MIN_FORECAST_KEYFRAMES = 32;
+/** A forecast can be wrong, so it only widens the spacing as far as seeks stay fast. */
+const MAX_FORECAST_SPACING = 2048;
 
 /**
  * A snapshot of the simulation after `events` events, with the saved state of the property
@@ -28,6 +33,9 @@ export class KeyframeStore {
   /** Messages in flight, summed over all keyframes. */
   private retained = 0;
 
+  /** `endUs` is the time at which the run will end, if that is known. */
+  constructor(private readonly endUs: Micros | null = null) {}
+
   get size(): number {
     return this.frames.length;
   }
@@ -41,7 +49,8 @@ export class KeyframeStore {
   add(frame: Keyframe): void {
     this.frames.push(frame);
     this.retained += frame.snapshot.world.inFlight;
-    if (this.frames.length < MAX_KEYFRAMES && this.retained < MAX_RETAINED_MESSAGES) return;
+    const isFull = this.size >= MAX_KEYFRAMES || this.retained >= MAX_RETAINED_MESSAGES;
+    if (!isFull && !this.willFill(frame.snapshot.world.us)) return;
     this.keep((_, index) => index % 2 === 0);
     this.spacing *= 2;
   }
@@ -63,6 +72,16 @@ export class KeyframeStore {
   /** Discards the keyframes after `events`. */
   truncate(events: number): void {
     this.keep((frame) => frame.events <= events);
+  }
+
+  /** Extrapolates to the end of the run, to avoid taking snapshots that would be dropped later. */
+  private willFill(nowUs: Micros): boolean {
+    return (
+      this.endUs !== null &&
+      this.size >= MIN_FORECAST_KEYFRAMES &&
+      this.spacing < MAX_FORECAST_SPACING &&
+      this.size * this.endUs >= MAX_KEYFRAMES * nowUs
+    );
   }
 
   private keep(isKept: (frame: Keyframe, index: number) => boolean): void {

@@ -148,6 +148,27 @@ describe('keyframes', () => {
     expect(frames.before(999_999).events).toBeLessThanOrEqual(5000);
   });
 
+  it.each([
+    ['a long run takes few that it drops', 700_000, 700_000, 2048, 400],
+    ['a short run keeps the initial spacing', 100_000, 100_000, 256, 400],
+    ['a distant end leaves seeks short', 700_000, 1e12, 2048, 400],
+    ['the start of a long run keeps the initial spacing', 5000, 1e12, 256, 20],
+  ])('follow the known end of the run: %s', (_, total, endUs, spacing, maxTaken) => {
+    const frames = new KeyframeStore(endUs);
+    const spec = createTestRunSpec(toyAlgorithm, { nodes: 1 });
+    const start = new Kernel(spec).snapshot();
+    const mark = new PropertyMonitor(buildCheckerRunInfo(spec), [], [], new Trace([])).mark();
+    let taken = 0;
+    // One event per microsecond.
+    for (let events = 0; events <= total; events += 16) {
+      if (!frames.wants(events)) continue;
+      frames.add({ events, snapshot: { ...start, world: { ...start.world, us: events } }, mark });
+      taken += 1;
+    }
+    expect(frames.spacing).toBe(spacing);
+    expect(taken).toBeLessThanOrEqual(maxTaken);
+  });
+
   it('still give exact seeks after the spacing doubles in a real run', () => {
     const busy = { ...PLAIN, nodes: 25, params: { heartbeatMs: 1 }, untilMs: 6400 };
     const session = createSession(busy, toyAlgorithm, undefined, () => []);

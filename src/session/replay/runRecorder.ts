@@ -88,7 +88,7 @@ export class RunRecorder {
   readonly statuses: StatusRecorder;
   readonly journalChanges: JournalChange[] = [];
   deviations: readonly TriggeredModelDeviation[] = [];
-  readonly keyframes = new KeyframeStore();
+  readonly keyframes: KeyframeStore;
   /** The virtual time up to which the run has been computed. It can lie between two events. */
   reachedUs: Micros = 0;
   private failed: RunEndInfo | null = null;
@@ -103,6 +103,7 @@ export class RunRecorder {
       spec.actors.map((actor) => actor.id),
       spec.untilUs,
     );
+    this.keyframes = new KeyframeStore(spec.untilUs);
     this.monitor = createPropertyMonitorForRun(spec, properties, this.trace);
     this.statuses = new StatusRecorder(spec.algorithm);
     this.kernel.observe({
