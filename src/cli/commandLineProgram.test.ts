@@ -3,6 +3,7 @@
  * error must give a clear message on stderr.
  */
 import { describe, expect, it } from 'vitest';
+import { openScenarioDocument } from '../session/testing/runScenarioDocument';
 import { loadAlgorithm } from '../algorithms/registry';
 import { ENGINE_VERSION } from '../engine/types/runSpec';
 import type { CliIo } from './stdioAndFileAccess';
@@ -150,6 +151,21 @@ describe('picture and events', () => {
       expect(await listTitles()).toEqual(all.slice(1));
     },
   );
+
+  it('draws the storyboard of a step that shares its instant with the next fault', async () => {
+    const run = await openScenarioDocument({ algorithm: 'raft', nodes: 5, untilMs: 2000 });
+    run.computeTo(1_000_000, Infinity);
+    run.seekEvent(run.leadershipPeriods[0]!.fromEvent + 1);
+    run.act({ do: 'crash', node: 'leader' });
+    const files = { 'a.json': JSON.stringify(run.toScenario()) };
+    const { out: steps } = await runInMemory(['events', 'a.json', '--format', 'steps'], files);
+    const crash = steps.split('\n').findIndex((line) => line.includes('crashes')) + 1;
+    const draw = async (line: number) =>
+      (await runInMemory(['picture', 'a.json', '--what', 'storyboard', '--step', `${line}`], files))
+        .out;
+    expect(await draw(crash)).toContain('crashes');
+    expect(await draw(crash - 1)).not.toContain('crashes');
+  });
 
   it('draws the steps of a range, and says if they are too many', async () => {
     const steps = ['picture', 'raft.json', '--what', 'steps'];

@@ -195,10 +195,9 @@ function requestSteps(session: Session, { options, flags }: CliArgs, io: CliIo):
 
 /** Plans the chapters from `--from` to `--to`. Without them, it is the chapter at the playhead. */
 function requestStoryboards(session: Session, { options }: CliArgs, io: CliIo): RunStoryboards {
-  const { us } = session.playhead;
   const range =
     options['from'] === undefined && options['to'] === undefined
-      ? { fromUs: us, toUs: us }
+      ? session.playhead
       : parseTimeRange(session, options, { fromUs: 0, toUs: session.frontier.us });
   const planned = planRunStoryboards(
     session,

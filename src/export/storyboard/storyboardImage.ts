@@ -2,7 +2,9 @@
 import { listStops } from '../../comments/listStops';
 import { copyRun } from '../../comments/placeComments';
 import { estimateTextWidth } from '../../drawing/fontMetrics';
-import type { RunView } from '../../session/types';
+import { isAfter } from '../../measure/positions';
+import type { RunRange } from '../../measure/statusHistory';
+import type { Playhead, RunView } from '../../session/types';
 import type { ExportTimeRange } from '../eventLogExport';
 import { LAYOUTS, POINTS_PER_UNIT } from '../slides/slideLayouts';
 import type { TextBox } from '../slides/slideLayouts';
@@ -25,21 +27,28 @@ export interface RunStoryboards {
   readonly note: string;
 }
 
-/** Plans the chapters that overlap `range`, or all, in a copy of the run. A time between chapters belongs to the one before it. */
+/** A time comes after all events of its instant. */
+function toPositions(range: ExportTimeRange | Playhead): RunRange {
+  if ('event' in range) return { from: range, to: range };
+  return { from: { event: Infinity, us: range.fromUs }, to: { event: Infinity, us: range.toUs } };
+}
+
+/** Plans the chapters that overlap a time range, the one at a position, or all, in a copy of the run. A place between chapters belongs to the one before it. */
 export function planRunStoryboards(
   original: RunView,
   stage: PanelSettings,
-  range?: ExportTimeRange,
+  selection?: ExportTimeRange | Playhead,
 ): RunStoryboards {
+  const range = selection && toPositions(selection);
   const run = copyRun(original);
   const chapters = listChapters(run, listStops(run).stops);
   const source = createPanelSource(run, stage);
   const storyboards: Storyboard[] = [];
   for (const [at, chapter] of chapters.entries()) {
-    const nextUs = chapters[at + 1]?.[0]!.us ?? Infinity;
-    if (range && nextUs <= range.fromUs) continue;
+    const next = chapters[at + 1]?.[0];
+    if (range && next && !isAfter(next, range.from)) continue;
     // A chapter without steps gives way to the next one.
-    if (range && chapter[0]!.us > range.toUs && storyboards.length > 0) break;
+    if (range && isAfter(chapter[0]!, range.to) && storyboards.length > 0) break;
     if (storyboards.push(...planStoryboards(source, chapter)) > MAX_STORYBOARDS_IN_IMAGE) break;
   }
   const isCut = storyboards.length > MAX_STORYBOARDS_IN_IMAGE;

@@ -2,17 +2,19 @@
 import i18next from 'i18next';
 import { listStops, simulateStops } from '../../../comments/listStops';
 import type { ListedStop } from '../../../comments/stopTypes';
-import type { Algorithm, Micros } from '../../../engine/protocol';
+import type { Algorithm } from '../../../engine/protocol';
 import type { StageExportOptions } from '../../../export/clusterViewImage';
 import { toParagraphs } from '../../../export/slides/slideLayouts';
 import type { Deck, DeckSlide } from '../../../export/slides/slideTypes';
 import { createPanelSource } from '../../../export/storyboard/panelLayout';
 import { listChapters, planStoryboards } from '../../../export/storyboard/planStoryboards';
+import { isAfter } from '../../../measure/positions';
+import { RUN_START } from '../../../measure/statusHistory';
 import { isToldInRounds } from '../../../narration/steps/chapters';
 import { findFigureEndings } from '../../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
-import type { Session } from '../../../session/types';
+import type { Playhead, Session } from '../../../session/types';
 import { runInTimeSlices } from '../../lib/timeSlicing';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import type { DeckOptions } from './deckBuilding';
@@ -25,7 +27,7 @@ export interface RunSource {
   readonly scenario: Scenario;
   readonly algorithm: Algorithm;
   readonly stage: StageExportOptions;
-  readonly playheadUs?: Micros;
+  readonly playhead?: Playhead;
 }
 
 export interface RunDeck extends Deck {
@@ -39,7 +41,7 @@ interface PlannedSlide {
   /** Drawing takes long, so each slide gets a time slice. */
   readonly build: () => DeckSlide;
   /** Set if the slide begins a chapter or a step. */
-  readonly fromUs?: Micros;
+  readonly from?: Playhead;
 }
 
 const MAX_SLIDES = 100;
@@ -71,7 +73,7 @@ function planChapterSlides(
     ...opening.map(toSlide),
     ...planStoryboards(context.source, chapter).map((board, at) => ({
       build: () => buildStoryboardSlide(context, board),
-      ...(at === 0 && { fromUs: chapter[0]!.us }),
+      ...(at === 0 && { from: chapter[0]! }),
     })),
     ...commented.slice(opening.length).map(toSlide),
   ];
@@ -89,7 +91,7 @@ async function planStorySlides(
 }
 
 export async function buildRunDeck(
-  { scenario, algorithm, stage, playheadUs = 0 }: RunSource,
+  { scenario, algorithm, stage, playhead = RUN_START }: RunSource,
   selection: SlideSelection,
   { hasDiagram, isWanted }: DeckOptions,
 ): Promise<RunDeck> {
@@ -100,7 +102,7 @@ export async function buildRunDeck(
   const exercise = isToldInRounds(run) ? await planExerciseSlides(run, stops) : null;
   const [start, ...later] = stops.map((stop) => ({
     build: () => buildStopSlide(context, stop),
-    fromUs: stop.us,
+    from: stop,
   }));
   const planned: readonly PlannedSlide[] = [
     { build: exercise ? () => buildExerciseSlide(context, exercise.question) : start!.build },
@@ -109,8 +111,8 @@ export async function buildRunDeck(
   ];
   const kept = planned.slice(0, MAX_SLIDES);
   const slides = await mapInTimeSlices(kept, ({ build }) => build(), isWanted);
-  const reached = kept.findLastIndex(({ fromUs = Infinity }) => fromUs <= playheadUs);
-  const shown = reached >= 0 ? reached : kept.findIndex(({ fromUs }) => fromUs !== undefined);
+  const reached = kept.findLastIndex(({ from }) => from && !isAfter(from, playhead));
+  const shown = reached >= 0 ? reached : kept.findIndex(({ from }) => from !== undefined);
   // A figure's storyboard has all its endings, and not only the one that the scenario's name lists.
   const figure = selection === 'storyboards' ? findFigureEndings(scenario, algorithm) : null;
   const title = figure?.title ?? exercise?.title ?? scenario.name ?? getAlgorithmName(scenario);

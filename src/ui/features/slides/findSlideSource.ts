@@ -43,5 +43,5 @@ export async function findSlideSource(
   if (getComparison(app) !== null) return 'comparison';
   const { scenario } = app.runAccess.content(false);
   const { algorithm, playhead } = app.session;
-  return { scenario, algorithm, stage: getStageViewSettings(app), playheadUs: playhead.us };
+  return { scenario, algorithm, stage: getStageViewSettings(app), playhead };
 }

@@ -22,6 +22,7 @@ import { findScenarioLibraryEntry } from '../../../scenario/library/scenarioLibr
 import { decodeShareLink } from '../../../scenario/links/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
+import { openHeldRun, playMoves } from '../../../session/testing/playMoves';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
 import { buildLessonDeck } from './buildLessonDeck';
 import type { SlideSelection } from './buildRunDeck';
@@ -124,13 +125,26 @@ describe('the slides of a run', () => {
     [0, /^Leader 99 crashes/],
     [1_499_000, /^Leader 99 crashes/],
     [1_500_000, /Split brain/],
-  ])('opens on the storyboard of the chapter at %i µs', async (playheadUs, title) => {
+  ])('opens on the storyboard of the chapter at %i µs', async (us, title) => {
     const algorithm = (await loadAlgorithmWithProperties('bully'))!;
     const stage = { messages: 'focus', positions: {} } as const;
-    const source = { scenario: DEMO, algorithm, stage, playheadUs };
+    const run = createSession(DEMO, algorithm);
+    run.seekUs(us);
+    const source = { scenario: DEMO, algorithm, stage, playhead: run.playhead };
     const { slides, atPlayhead } = await buildRunDeck(source, 'storyboards', OPTIONS);
     expect(atPlayhead).toBe(slides.findIndex((slide) => title.test(slide.title)));
     expect(slides[atPlayhead!]!.layout).toBe('Storyboard');
+  });
+
+  it('opens on the slide of the move at the playhead, although all moves share an instant', async () => {
+    const run = await openHeldRun();
+    playMoves(run, 'timeout n1, deliver n1>n2');
+    const { playhead, algorithm } = run;
+    playMoves(run, 'deliver n2>n1, crash n1');
+    const stage = { messages: 'focus', positions: {} } as const;
+    const source = { scenario: run.toScenario(), algorithm, stage, playhead };
+    const { slides, atPlayhead } = await buildRunDeck(source, 'steps', OPTIONS);
+    expect(slides[atPlayhead!]!.title).toContain('n2 votes for n1');
   });
 
   it('has the start, each storyboard and each comment, whose text stays text, and warns of a lost comment', async () => {
