@@ -1,4 +1,5 @@
 /** The result of `run`: the summary of a run and, under textbook timing, the exercise's answer. */
+import { formatFullList } from '../../lib/formatNameList';
 import { replayScenario } from '../../fuzz/search/judgedRun';
 import { RECOVERY_PROPERTY } from '../../fuzz/search/recoveryCheck';
 import type { FoundViolation } from '../../fuzz/search/types';
@@ -79,8 +80,8 @@ export function formatAnswerLines(
   otherVariants: readonly NamesakeAnswer[] = [],
 ): string[] {
   const variant = findDefinition(run.scenario)?.namesake?.name;
-  const others = describeNamesakeAnswers(run.scenario, answer.winner, otherVariants);
-  const { winner, noWinnerReason, messages, total, otherMessages, delays, duration } = answer;
+  const others = describeNamesakeAnswers(run.scenario, answer, otherVariants);
+  const { noWinnerReason, messages, total, otherMessages, delays, duration } = answer;
   const elections = describeElections(run, answer);
   const timeNote =
     duration > delays || elections.length > 0 ? `. ${describeAnswerTime(run, answer)}` : '';
@@ -94,7 +95,10 @@ export function formatAnswerLines(
   const rows = [
     ...(variant === undefined ? [] : [['Variant', variant]]),
     ...(answer.consensus ? [['Chosen value', answer.consensus.value ?? 'None']] : []),
-    [labelWinners([answer]), winner ?? `None. ${noWinnerReason}`],
+    [
+      labelWinners([answer]),
+      [formatWinner(answer, 'None'), noWinnerReason].filter(Boolean).join('. '),
+    ],
     ...remarks.filter(Boolean).map((text) => ['', text]),
     ...answer.votes.map(({ candidate, voters }) => [
       `Votes for ${formatNodesInSentence(run, [candidate])}`,
@@ -149,7 +153,7 @@ export function formatComparedAnswers(
       ['', ...clusters.map(({ label }) => label)],
       [
         labelWinners(clusters.map(({ answer }) => answer)),
-        ...clusters.map(({ answer }) => answer.winner ?? 'none'),
+        ...clusters.map(({ answer }) => formatWinner(answer, 'none')),
       ],
       ...(clusters.every(({ answer }) => answer.isOnlyAboutLog)
         ? []
@@ -165,6 +169,10 @@ export function formatComparedAnswers(
   ];
 }
 
+const formatWinner = ({ result, winner }: ExerciseAnswer, none: string): string =>
+  result.kind === 'splitBrain' ? formatFullList(result.leaders) : (winner ?? none);
+
 function labelWinners(answers: readonly ExerciseAnswer[]): string {
+  if (answers.some(({ result }) => result.kind === 'splitBrain')) return 'Leaders at the end';
   return answers.some(differsFromElections) ? 'Leader at the end' : 'Winner';
 }

@@ -7,6 +7,7 @@ import {
   describeAnswerEnd,
   describeAnswerTime,
   describeAdoptedWinner,
+  formatLeaderCount,
   describeElections,
   describeDisagreement,
 } from '../../session/exercises/describeAnswer';
@@ -286,10 +287,12 @@ function addAnswer(parent: SvgNode, heading: string, solution: WorkedSolution): 
     (answer.elections.at(-1)?.winner ?? null) === winner
       ? `wins${elections.length > 0 ? ' in the end' : ''}`
       : 'is the leader at the end';
-  const outcome =
-    winner === null
-      ? `${answer.consensus?.value ? '' : `No node ${verb}. `}${answer.noWinnerReason}`
-      : `${formatNodes(solution, [winner])} ${verb}.`;
+  const leaders = formatLeaderCount(answer);
+  const verdict = leaders
+    ? `The run ends with ${leaders}.`
+    : `${winner === null ? 'No node' : formatNodes(solution, [winner])} ${verb}.`;
+  const hasOnlyValue = winner === null && answer.consensus?.value;
+  const outcome = `${hasOnlyValue ? '' : verdict} ${answer.noWinnerReason}`.trim();
   const subject =
     elections.length > 0
       ? `Together, the ${elections.length} elections take`

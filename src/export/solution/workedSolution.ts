@@ -162,7 +162,7 @@ export async function buildWorkedSolution(
       logsWarning: findInitialLogsWarning(run.scenario, run.algorithm),
       namesakes: describeNamesakeAnswers(
         run.scenario,
-        answer.winner,
+        answer,
         listNamesakeAnswers(run.toScenario(), run.algorithm),
       ),
       ignoredTimeouts: explainIgnoredTimeouts(run),

@@ -6,9 +6,10 @@ import type { ListOptions } from '../../narration/outcomes/listedSteps';
 import { isToldInRounds } from '../../narration/steps/chapters';
 import type { PhraseFormatter } from '../../narration/phraseFormat';
 import {
-  describeDisagreement,
+  explainResult,
   formatElectionCost,
   formatOutcome,
+  getResultState,
 } from '../../session/exercises/describeAnswer';
 import { getExerciseProgress, isAnswerReached } from '../../session/exercises/exerciseAnswer';
 import type { Playhead, RunView } from '../../session/types';
@@ -42,13 +43,12 @@ export function describeOutcomeRow(
 ): OutcomeText {
   const answer = isToldInRounds(run) ? getExerciseProgress(run)?.answer : null;
   if (!answer) return describeOutcome(run, position, say);
-  const { winner, noWinnerReason, otherLeaders, isOnlyAboutLog } = answer;
   const details = [
-    winner === null ? noWinnerReason : describeDisagreement(run, answer),
-    isOnlyAboutLog ? '' : `${formatElectionCost(run.scenario, answer)}.`,
+    explainResult(run, answer),
+    answer.isOnlyAboutLog ? '' : `${formatElectionCost(run.scenario, answer)}.`,
   ];
   return {
-    state: winner === null ? 'none' : otherLeaders.length > 0 ? 'conflict' : 'leader',
+    state: getResultState(answer),
     title: formatOutcome(answer),
     detail: details.filter(Boolean).join(' '),
   };

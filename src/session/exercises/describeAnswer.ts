@@ -1,4 +1,5 @@
 /** The sentences about an exercise's answer that the Overview, Compare, the worked solution and the CLI share. */
+import { formatNameList } from '../../lib/formatNameList';
 import type { Scenario } from '../../scenario/types';
 import { describeAdoptions } from './describeConsensus';
 import { formatNodes, formatNodesInSentence } from './describeExercise';
@@ -21,14 +22,31 @@ export const formatMessageSum = ({ messages }: Pick<ElectionCounts, 'messages'>)
 /** Returns a sentence about the nodes that disagree with the winner about who leads, or ''. */
 export function describeDisagreement(
   run: Pick<RunView, 'scenario'>,
-  { otherLeaders, otherFollowers }: ExerciseAnswer,
+  { winner, result, otherLeaders, otherFollowers }: ExerciseAnswer,
 ): string {
+  if (winner !== null && result.kind === 'splitBrain')
+    return `${formatNodes(run, result.leaders)} each lead at the end, so the nodes do not agree. ${formatNodes(run, [winner])} was elected last.`;
   if (otherLeaders.length === 0)
     return otherFollowers.length === 0
       ? ''
       : `${formatNodes(run, otherFollowers)} follow${otherFollowers.length === 1 ? 's' : ''} another leader at the end, so the nodes do not agree.`;
   const verb = otherLeaders.length === 1 ? 'considers itself' : 'consider themselves';
   return `${formatNodes(run, otherLeaders)} also ${verb} the leader at the end, so the nodes do not agree.`;
+}
+
+/** Says why there is no winner, or who disagrees with it. Empty if all agree. */
+export const explainResult = (run: Pick<RunView, 'scenario'>, answer: ExerciseAnswer): string =>
+  answer.winner === null ? answer.noWinnerReason : describeDisagreement(run, answer);
+
+export function getResultState({ winner, result }: ExerciseAnswer): 'leader' | 'conflict' | 'none' {
+  if (result.kind === 'splitBrain') return 'conflict';
+  return winner === null ? 'none' : 'leader';
+}
+
+/** Returns "two leaders" or "3 leaders" for a split brain, and otherwise ''. */
+export function formatLeaderCount({ result }: Pick<ExerciseAnswer, 'result'>): string {
+  if (result.kind !== 'splitBrain') return '';
+  return `${result.leaders.length === 2 ? 'two' : result.leaders.length} leaders`;
 }
 
 /** Says who has to adopt the winner's value, or returns ''. Without a winner, the reason says so. */
@@ -49,6 +67,9 @@ export function differsFromElections({ winner, elections }: ExerciseAnswer): boo
 export function formatOutcome(answer: ExerciseAnswer): string {
   const chosen = answer.consensus?.value ?? answer.winner;
   if (chosen !== answer.winner) return `Chosen value: ${chosen}`;
+  const { result } = answer;
+  if (result.kind === 'splitBrain')
+    return `${result.leaders.length === 2 ? 'Two' : result.leaders.length} leaders: ${formatNameList(result.leaders)}`;
   const differs = differsFromElections(answer);
   if (answer.winner === null) return differs ? 'No leader at the end' : 'No winner';
   return `${differs ? 'Leader at the end' : 'Winner'}: ${answer.winner}`;

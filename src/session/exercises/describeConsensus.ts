@@ -6,7 +6,8 @@ import type { RunView } from '../types';
 import type { BallotResult, Consensus } from './consensus';
 import { getMajority, readConsensus } from './consensus';
 import { formatNodes, formatNodesInSentence } from './describeExercise';
-import { findBelievedLeader, findLeadership, isUpAfter } from './exerciseElections';
+import { findBelievedLeader, isUpAfter } from '../../measure/beliefs';
+import { findLeadership } from './exerciseElections';
 import { formatInstant } from './exerciseTime';
 
 /** Dueling proposers can start any number of ballots. */

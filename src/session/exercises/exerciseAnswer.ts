@@ -22,7 +22,6 @@ import { formatNodes, formatNodesInSentence } from './describeExercise';
 import { toMessageDelays } from '../../scenario/displayUnit';
 import type { ElectionTimes } from './exerciseElections';
 import {
-  findBelievedLeader,
   findCrashedWinner,
   findElectionResult,
   findLeadership,
@@ -37,6 +36,9 @@ import type { LogAnswer } from './logAnswer';
 import { computeLogAnswer } from './logAnswer';
 import { hasLogAnswer, startsWithLog } from './logTopic';
 import { isVoteGrantMessage } from '../goals/isVoteGrantMessage';
+import { findBelievedLeader } from '../../measure/beliefs';
+import type { ElectionResult } from '../../measure/electionResult';
+import { readResult } from '../../measure/electionResult';
 import { findMessageThatCausedEvent } from '../../measure/markElectionMessages';
 import { describeRunEndReason } from '../runEndReasonAndTime';
 import type { Playhead, RunView } from '../types';
@@ -93,6 +95,8 @@ export interface ExerciseCounts extends ElectionCounts {
 export interface ExerciseAnswer extends ExerciseCounts {
   /** False if events remain, so that the numbers may still change. */
   readonly isFinal: boolean;
+  /** How the run ends. With two leaders, `winner` is the one that was established last. */
+  readonly result: ElectionResult;
   /** Why there is no winner, in full sentences. Empty if there is one. */
   readonly noWinnerReason: string;
   /** The live nodes besides the winner that consider themselves the leader at the end. */
@@ -188,7 +192,7 @@ function explainNoWinner(
   run: RunView,
   { noWinnerHint, majority: needsMajority }: ExerciseDefinition,
   sends: readonly SentMessageRecord[],
-  votes: ExerciseAnswer['votes'],
+  { votes, result }: Pick<ExerciseAnswer, 'votes' | 'result'>,
 ): string {
   const { ended, scenario } = run;
   if (ended === null) return 'The election is still in progress.';
@@ -232,15 +236,27 @@ function explainNoWinner(
   const crashed = findCrashedWinner(run, sends[0]?.sentBy ?? 0, run.trace.length)?.winner ?? null;
   if (crashed !== null)
     return `${subject(crashed)} declares itself the leader and later crashes, and the others still follow it at the end.`;
+  const agreement =
+    result.kind === 'leaderDown'
+      ? `The live nodes agree on ${name(result.leader)}, which has crashed.`
+      : '';
   // If the sender has accepted a leader since, the fate of its message explains nothing.
   const followed = findBelievedLeader(run, last.from, run.trace.length);
   if (followed !== null && followed !== findBelievedLeader(run, last.from, last.sentBy + 1))
-    return `${subject(last.from)} ends up following ${name(followed)}, but no live node considers itself the leader.`;
-  if (last.fate === 'crashed')
-    return `${last.type} from ${name(last.from)} is lost because ${name(last.to)} is down, and no node sends another election message.`;
-  if (last.fate !== 'delivered')
-    return `${last.type} from ${name(last.from)} to ${name(last.to)} is lost, and no node sends another election message.`;
-  return noWinnerHint ?? 'No messages are left, and the nodes have not agreed on a leader.';
+    return (
+      agreement ||
+      `${subject(last.from)} ends up following ${name(followed)}, but no live node considers itself the leader.`
+    );
+  if (last.fate === 'delivered')
+    return (
+      agreement ||
+      (noWinnerHint ?? 'No messages are left, and the nodes have not agreed on a leader.')
+    );
+  const loss =
+    last.fate === 'crashed'
+      ? `is lost because ${name(last.to)} is down`
+      : `to ${name(last.to)} is lost`;
+  return `${last.type} from ${name(last.from)} ${loss}, and no node sends another election message. ${agreement}`.trim();
 }
 
 /** Evaluates the algorithm's formulas for the scenario's nodes, graph and conventions, under any timing. */
@@ -477,10 +493,12 @@ export function computeExerciseAnswer(run: RunView): ExerciseAnswer | null {
   const log = computeLogAnswer(run);
   const votes = definition.majority === 'votes' ? listVotes(run, sends) : [];
   const consensus = hasConsensus(run) ? readConsensus(run) : null;
-  const reason = winner === null ? explainNoWinner(run, definition, sends, votes) : '';
+  const result = readResult(run, trace.length);
+  const reason = winner === null ? explainNoWinner(run, definition, sends, { votes, result }) : '';
   return {
     isFinal: run.ended?.reason === 'quiet',
     winner,
+    result,
     noWinnerReason:
       winner === null && consensus ? [...explainConsensus(run), reason].join(' ').trim() : reason,
     otherLeaders: winner === null ? [] : listClaimants(run).filter((node) => node !== winner),

@@ -1,6 +1,8 @@
 /** Divides an exercise into its elections, and measures who wins each and how long it takes. */
 import type { Fact, Micros, NodeId, SentMessageRecord } from '../../engine/protocol';
 import { TEXTBOOK_DELAY_US } from '../../scenario/textbookTiming';
+import { findBelievedLeader } from '../../measure/beliefs';
+import { readResult } from '../../measure/electionResult';
 import { findMessageThatCausedEvent } from '../../measure/markElectionMessages';
 import type { LeadershipPeriod, RunView } from '../types';
 import { findChoice } from './consensus';
@@ -15,7 +17,7 @@ export interface ElectionTimes {
   readonly duration: number;
 }
 
-interface ElectionResult {
+interface Win {
   readonly winner: NodeId | null;
   /** The event count at which the result is read. */
   readonly end: number;
@@ -72,21 +74,6 @@ export function isSuspicion({ trace, algorithm }: RunView, event: number): boole
   return timer !== null && timer.name === kind?.parts[timer.part]?.suspect;
 }
 
-/** Returns the node that `node` takes for the leader after the first `events` events. */
-export function findBelievedLeader(
-  { facts }: RunView,
-  node: NodeId,
-  events: number,
-): NodeId | null {
-  const belief = facts.findLast(
-    (fact) =>
-      (fact.fact === 'belief' || fact.fact === 'crashed') &&
-      fact.node === node &&
-      fact.event < events,
-  );
-  return belief?.fact === 'belief' ? belief.leader : null;
-}
-
 /** Returns " in its last attempt" if the candidate made several, because only those votes are listed. */
 export function formatAttemptSuffix({ facts }: Pick<RunView, 'facts'>, candidate: NodeId): string {
   const attempts = facts.filter((one) => one.fact === 'attempt' && one.node === candidate);
@@ -98,7 +85,7 @@ export function findMajorityWin(
   { algorithm, facts }: RunView,
   after: number,
   before: number,
-): ElectionResult | undefined {
+): Win | undefined {
   if (algorithm.leadershipRule !== 'majority') return undefined;
   const win = facts.findLast(
     (fact) =>
@@ -111,40 +98,20 @@ export function findMajorityWin(
 }
 
 /** The initial leader has won nothing by starting after another node's first message. */
-function findNewMajorityWin(
-  run: RunView,
-  after: number,
-  before: number,
-): ElectionResult | undefined {
+function findNewMajorityWin(run: RunView, after: number, before: number): Win | undefined {
   const win = findMajorityWin(run, after, before);
   if (win === undefined || win.winner !== run.scenario.initial?.leader) return win;
   return run.trace.kind(win.end - 1) === 'start' ? undefined : win;
 }
 
-export const isUpAfter = (
-  { facts }: Pick<RunView, 'facts'>,
-  node: NodeId,
-  events: number,
-): boolean =>
-  facts.findLast(
-    (one) =>
-      (one.fact === 'up' || one.fact === 'crashed') && one.node === node && one.event < events,
-  )?.fact !== 'crashed';
-
 /** Finds a node that claims the leadership in these events and crashes, and that all live nodes then follow. */
-export function findCrashedWinner(
-  run: RunView,
-  from: number,
-  end: number,
-): ElectionResult | undefined {
-  const facts = run.facts.filter(({ event }) => event < end);
-  const live = run.world.candidates.filter((id) => isUpAfter(run, id, end));
-  const [winner = null, ...others] = new Set(live.map((id) => findBelievedLeader(run, id, end)));
-  if (winner === null || others.length > 0 || live.includes(winner)) return undefined;
-  const hasClaimed = facts.some(
-    (one) =>
-      one.fact === 'belief' && one.node === winner && one.leader === winner && one.event >= from,
-  );
+export function findCrashedWinner(run: RunView, from: number, end: number): Win | undefined {
+  const result = readResult(run, end);
+  if (result.kind !== 'leaderDown') return undefined;
+  const { leader: winner } = result;
+  const hasClaimed = run.facts
+    .filter(({ event }) => event >= from && event < end)
+    .some((one) => one.fact === 'belief' && one.node === winner && one.leader === winner);
   return hasClaimed ? { winner, end } : undefined;
 }
 
@@ -240,7 +207,7 @@ export function findElectionResult(
   run: RunView,
   { from, sentBy }: SentMessageRecord,
   next: SentMessageRecord | undefined,
-): ElectionResult {
+): Win {
   const limit = next?.sentBy ?? run.trace.length;
   // Bully's coordinator announces itself again, and Ω keeps its choice, without a new decision.
   const confirmed = findBelievedLeader(run, from, sentBy + 1);

@@ -1,18 +1,20 @@
 /** Solves an exercise with the other variants that books call by the same name, as with "the ring algorithm". */
 import { restoreAlgorithmVariants } from '../../engine/algorithmVariants';
-import type { Algorithm, NodeId } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import { findDefinition, listVariantOptions } from '../../scenario/exercise/definitions';
 import { switchExerciseVariant } from '../../scenario/exercise/editExercise';
 import { getEntryOf } from '../../scenario/library/algorithmEntries';
 import type { Scenario } from '../../scenario/types';
 import { runForAnswer } from '../runForAnswer';
-import { formatElectionCost } from './describeAnswer';
+import { formatElectionCost, formatLeaderCount } from './describeAnswer';
+import type { ExerciseAnswer } from './exerciseAnswer';
 import { computeExerciseAnswer } from './exerciseAnswer';
 
-export interface NamesakeAnswer {
+type Outcome = Pick<ExerciseAnswer, 'winner' | 'result'>;
+
+export interface NamesakeAnswer extends Outcome {
   readonly variant: string;
   readonly name: string;
-  readonly winner: NodeId | null;
   readonly total: number;
   readonly duration: number;
 }
@@ -30,21 +32,28 @@ export function listNamesakeAnswers(
     const run = other && runForAnswer(other, restoreAlgorithmVariants(algorithm));
     const answer = run && computeExerciseAnswer(run);
     if (!answer?.isFinal) return [];
-    const { winner, total, duration } = answer;
-    return { variant, name: namesake.name, winner, total, duration };
+    const { winner, result, total, duration } = answer;
+    return { variant, name: namesake.name, winner, result, total, duration };
   });
+}
+
+function describeOutcome(answer: Outcome): string {
+  if (answer.result.kind === 'splitBrain') return `ends with ${formatLeaderCount(answer)}`;
+  return answer.winner === null ? 'has no winner' : `elects ${answer.winner}`;
 }
 
 /** Returns '' if there are none. */
 export function describeNamesakeAnswers(
   scenario: Scenario,
-  winner: NodeId | null,
+  own: Outcome,
   others: readonly NamesakeAnswer[],
 ): string {
   if (others.length === 0) return '';
   const results = others.map((one) => {
-    const outcome = one.winner === null ? 'has no winner' : `elects ${one.winner}`;
-    return `${one.name} takes ${formatElectionCost(scenario, one)}${one.winner === winner ? '' : `, and ${outcome}`}.`;
+    const outcome = describeOutcome(one);
+    // Only the same single winner goes without saying.
+    const isImplied = outcome === describeOutcome(own) && outcome === `elects ${one.winner}`;
+    return `${one.name} takes ${formatElectionCost(scenario, one)}${isImplied ? '' : `, and ${outcome}`}.`;
   });
   const name = getEntryOf(scenario).name.toLowerCase();
   return `Books also mean other algorithms by “${name}”. ${results.join(' ')}`;

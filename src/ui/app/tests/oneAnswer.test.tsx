@@ -21,6 +21,7 @@ import { solveExercise } from '../../../export/solution/workedSolution';
 import { compareTexts } from '../../../i18n/en/compare';
 import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
 import { initialPageTexts } from '../../../i18n/en/initialPage';
+import { slidesTexts } from '../../../i18n/en/slides';
 import { initTranslations, registerUiTranslations } from '../../../i18n/initTranslations';
 import { runScenarioBatch } from '../../../experiments/batchRunner';
 import { buildBatchStatisticsReport } from '../../../experiments/statistics';
@@ -43,11 +44,13 @@ import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import { countToEnd } from '../../../session/exercises/exerciseAnswer';
 import { runToEnd } from '../../../session/runToEnd';
+import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import type { Session } from '../../../session/types';
 import { applySameFaultsToComparedRuns } from '../../features/compare/applySameFaults';
 import { summarizeComparison } from '../../features/compare/summarizeComparison';
 import { getExperimentMetrics } from '../../features/experiments/experimentMetrics';
 import { OverviewAnswer } from '../../features/inspector/overview/OverviewAnswerSection';
+import { buildRunDeck } from '../../features/slides/buildRunDeck';
 import type { App } from '../../state/context/appContext';
 import { AppContext } from '../../state/context/appContext';
 import { createModeStore } from '../../state/modes/modeStore';
@@ -69,7 +72,7 @@ interface Shown {
 
 beforeAll(() => {
   initTranslations(initialPageTexts, narrationTexts);
-  registerUiTranslations({ ...exerciseAnswerTexts, ...compareTexts });
+  registerUiTranslations({ ...exerciseAnswerTexts, ...compareTexts, ...slidesTexts });
 });
 
 // Rendering starts a lazy import. If it outlived this file, it would fail for the later files of this process too.
@@ -90,7 +93,11 @@ const readTexts = (selector: string, html: string): string[] =>
 /** Returns NaN for a missing number, which equals no answer. */
 const toNumber = (text?: string): number => Number(text?.replaceAll(',', ''));
 
-const findWinner = (pattern: RegExp, text = ''): string | null => pattern.exec(text)?.[1] ?? null;
+/** With two leaders, no heading names a winner, and a remark says which was elected last. */
+const findWinner = (pattern: RegExp, text = '', remarks = text): string | null =>
+  (
+    /(?:Node|Server|Replica)\s+(\S+)\s+was\s+elected\s+last/.exec(remarks) ?? pattern.exec(text)
+  )?.[1] ?? null;
 
 /** Parses "6 ELECTION, 3 OK". */
 const parseCounts = (text = ''): Shown['byType'] & object =>
@@ -107,7 +114,7 @@ function readOverview({ scenario, algorithm }: Exercise): Shown {
     ...byType
   } = Object.fromEntries(readTexts('th', html).map((label, at) => [label, values[at] ?? NaN]));
   return {
-    winner: findWinner(/^(?:Winner|Leader at the end): (.+)/, readTexts('h3', html)[0]),
+    winner: findWinner(/^(?:Winner|Leader at the end): (.+)/, readTexts('h3', html)[0], html),
     total,
     time,
     byType,
@@ -135,8 +142,8 @@ function readComparison({ scenario, algorithm }: Exercise): readonly Shown[] {
   const { together } = compared.value;
   together.seekUs(1_000_000);
   const { clusters, columns } = summarizeComparison(together.runs);
-  return clusters.map(({ heading }, at) => ({
-    winner: findWinner(/^(?:Winner|Leader at the end): (.+)/, heading),
+  return clusters.map(({ heading, line }, at) => ({
+    winner: findWinner(/^(?:Winner|Leader at the end): (.+)/, heading, line),
     total: toNumber(columns[0]?.cells[at]?.text),
     time: toNumber(columns[1]?.cells[at]?.text),
   }));
@@ -179,7 +186,11 @@ async function readWorkedSolution({ scenario, algorithm }: Exercise): Promise<Sh
   ];
   expect(runningTotals.at(-1)?.[1] ?? '0', 'the steps add up to the total').toBe(total);
   return {
-    winner: findWinner(/^(?:Node|Server|Replica) (\S+) (?:wins|is the leader at the end)/, result),
+    winner: findWinner(
+      /^(?:Node|Server|Replica) (\S+) (?:wins|is the leader at the end)/,
+      result,
+      html,
+    ),
     total: toNumber(total),
     time: toNumber(time),
     byType: parseCounts(counts),
@@ -243,7 +254,7 @@ function readRunText(text: string): Shown {
 function readCompareText(text: string): readonly Shown[] {
   const [, winners, totals, times] = text.split('\n').map((line) => line.split(/ {2,}/));
   return [1, 2].map((at) => ({
-    winner: winners?.[at] === 'none' ? null : (winners?.[at] ?? ''),
+    winner: findWinner(/^(?!none$)(.*)/, winners?.[at], text),
     total: toNumber(totals?.[at]),
     time: toNumber(times?.[at]),
   }));
@@ -328,8 +339,54 @@ it('names the second leader of a partitioned exercise everywhere', async () => {
     text,
     await readCli(scenario, ...compare),
   ])
-    expect(shown).toMatch(/Node n[14] also considers itself the leader/);
+    expect(shown).toMatch(/Nodes n1 and n4 each lead at the end/);
   expect(text).toMatch(/Two active leaders +Lasts forever/);
+});
+
+it.each([
+  {
+    commands: [
+      { atMs: 0, do: 'partition', groups: [['4', '21'], ['rest']] },
+      { atMs: 0, do: 'timeout', node: ['4', '9'] },
+    ],
+    title: 'Two leaders: 21 and 30',
+    sentence: 'Nodes 21 and 30 each lead at the end',
+  },
+  {
+    commands: [
+      { atMs: 0, do: 'timeout', node: '4' },
+      { atMs: 4, do: 'crash', node: '30' },
+    ],
+    title: 'No winner',
+    sentence: 'The live nodes agree on node 30, which has crashed.',
+  },
+])('gives a ring the result "$title" everywhere', async ({ commands, title, sentence }) => {
+  const session = await runScenarioDocument({
+    algorithm: 'ring',
+    nodes: [4, 21, 9, 30, 2],
+    timing: 'textbook',
+    params: { variant: 'list' },
+    commands,
+  });
+  const { scenario, algorithm } = session;
+  const overview = render(createApp(session), <OverviewAnswer />);
+  const steps = await readCli(scenario, 'events', 'a.json', '--format', 'steps');
+  const solved = await solveExercise(scenario, algorithm);
+  const stage = { messages: 'focus', positions: {} } as const;
+  const options = { hasDiagram: false, isWanted: () => true };
+  const deck = await buildRunDeck({ scenario, algorithm, stage }, 'storyboards', options);
+  const slides = JSON.stringify(deck.slides.map((one) => [one.title, one.body]));
+  for (const shown of [overview, steps, slides]) expect(shown).toContain(title);
+  for (const shown of [
+    overview,
+    steps,
+    slides,
+    solved.ok ? renderSolutionHtml(solved.solution) : solved.reason,
+    (await readCli(scenario, 'run', 'a.json', '--format', 'text')).replaceAll(/\s+/g, ' '),
+  ]) {
+    expect(shown).toContain(sentence);
+    expect(shown).not.toMatch(/Winner:? \d|Node \d+ wins|have not agreed/);
+  }
 });
 
 /** Fills in the form at random. Every second exercise also gets a fault, and perhaps a second election. */

@@ -9,7 +9,7 @@ import { getStartEvent } from '../../../narration/rounds/rounds';
 import { poseBriefQuestion } from '../../../session/exercises/briefQuestion';
 import {
   describeAnswerEnd,
-  describeDisagreement,
+  explainResult,
   formatElectionCost,
   formatMessageSum,
   formatOutcome,
@@ -40,10 +40,7 @@ const formatConventions = (conventions: readonly ConventionInForce[]): string =>
 
 function describeElection(run: Session, answer: ExerciseAnswer): readonly Paragraph[] {
   const wait = describeTimeoutWait(run, answer);
-  const remarks = [
-    answer.winner === null ? answer.noWinnerReason : describeDisagreement(run, answer),
-    describeAnswerEnd(run, answer),
-  ];
+  const remarks = [explainResult(run, answer), describeAnswerEnd(run, answer)];
   return [
     toBold(formatElectionCost(run.scenario, answer)),
     ...toParagraphs(formatMessageSum(answer)),

@@ -2,7 +2,7 @@
  * The Overview's section on an exercise. Until the run ends, it shows only the question, the box for a student's
  * answer and the counts so far, so that stepping through the election does not reveal the answer.
  */
-import { CircleDashed, Crown } from 'lucide-react';
+import { CircleDashed, Crown, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -13,8 +13,9 @@ import {
   describeAnswerTime,
   describeAdoptedWinner,
   describeElections,
-  describeDisagreement,
+  explainResult,
   formatOutcome,
+  getResultState,
 } from '../../../../session/exercises/describeAnswer';
 import { formatAttemptSuffix } from '../../../../session/exercises/exerciseElections';
 import {
@@ -139,24 +140,29 @@ function Question({ isInLesson }: { readonly isInLesson: boolean }): ReactNode {
   );
 }
 
+const RESULT_STYLES = {
+  leader: { state: 'one', Icon: Crown },
+  conflict: { state: 'split', Icon: TriangleAlert },
+  none: { state: 'none', Icon: CircleDashed },
+} as const;
+
 function Outcome({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
-  const { winner, noWinnerReason, votes, isFinal } = answer;
+  const { winner, votes, isFinal } = answer;
   const logOutcome = describeOverwrittenEntries(session).join(' ');
-  const remarks = [describeAdoptedWinner(session, answer), describeDisagreement(session, answer)];
+  const remarks = [describeAdoptedWinner(session, answer), explainResult(session, answer)];
   const variant = findDefinition(session.scenario)?.namesake?.name;
-  const Icon = winner === null ? CircleDashed : Crown;
+  const { state, Icon } = RESULT_STYLES[getResultState(answer)];
   // The reason already names the voters of a single losing candidate.
   const shownVotes = winner === null && votes.length === 1 ? [] : votes;
   return (
-    <div className="overview__leader" data-state={winner === null ? 'none' : 'one'}>
+    <div className="overview__leader" data-state={state}>
       <Icon size={22} aria-hidden />
       <div>
         <h3>{formatOutcome(answer)}</h3>
         {variant !== undefined && <p>{t('exerciseAnswer.variantName', { variant })}</p>}
         <Initiators />
-        {winner === null && <p>{noWinnerReason}</p>}
         {remarks.map((text) => text !== '' && <p key={text}>{text}</p>)}
         {shownVotes.map(({ candidate, voters }) => (
           <p key={candidate}>

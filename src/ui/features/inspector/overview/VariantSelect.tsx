@@ -33,12 +33,12 @@ async function switchVariant(app: App, variant: string): Promise<void> {
 export function NamesakeAnswers({ answer }: { readonly answer: ExerciseAnswer }): ReactNode {
   const { session } = useApp();
   const { algorithm } = session;
-  const { winner } = answer;
   const document = JSON.stringify(session.toScenario());
-  const text = useMemo(() => {
-    const scenario = JSON.parse(document) as Scenario;
-    return describeNamesakeAnswers(scenario, winner, listNamesakeAnswers(scenario, algorithm));
-  }, [document, algorithm, winner]);
+  const others = useMemo(
+    () => listNamesakeAnswers(JSON.parse(document) as Scenario, algorithm),
+    [document, algorithm],
+  );
+  const text = describeNamesakeAnswers(session.scenario, answer, others);
   return text !== '' && <p className="exercise-answer__namesakes">{text}</p>;
 }
 

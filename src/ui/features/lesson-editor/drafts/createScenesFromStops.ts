@@ -19,7 +19,7 @@ import { describeRow, formatRow } from '../../../../narration/steps/rowText';
 import { MAX_DESCRIPTION_CODE_POINTS, MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { truncateWithEllipsis } from '../../../../scenario/validation/validationProblems';
 import {
-  describeDisagreement,
+  explainResult,
   formatElectionCost,
   formatMessageSum,
   formatOutcome,
@@ -86,11 +86,11 @@ export function outlineAnswer(run: Session, from: Playhead): SceneOutline | null
   run.seekEvent(run.trace.length);
   const answer = computeExerciseAnswer(run);
   if (answer === null) return null;
-  const { winner, noWinnerReason, isOnlyAboutLog, log } = answer;
+  const { isOnlyAboutLog, log } = answer;
   const sum = formatMessageSum(answer);
   const cost = `${formatElectionCost(run.scenario, answer)}${sum && ` (${sum})`}.`;
   const sentences = [
-    winner === null ? noWinnerReason : describeDisagreement(run, answer),
+    explainResult(run, answer),
     isOnlyAboutLog ? '' : cost,
     ...(log && asksAboutLog(run) ? summarizeLog(run, log) : []),
   ];
