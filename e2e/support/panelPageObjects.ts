@@ -29,7 +29,7 @@ class Panel {
 
 export class OverviewPanel extends Panel {
   readonly content = this.body.locator('.overview');
-  readonly previousRange = this.conclave.button('Before this action');
+  readonly previousRange = this.conclave.button('Previous election');
   /** The rows of the table of nodes. The first is its header. */
   readonly nodeRows = this.body.getByRole('grid', { name: 'Nodes' }).getByRole('row');
   readonly crashedNodes = this.nodeRows.filter({ hasText: 'crashed' }).getByRole('rowheader');

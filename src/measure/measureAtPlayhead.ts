@@ -46,14 +46,3 @@ export function measureRun(
 
 export const measureAfterCommands = (run: RecordedRunView, to = run.playhead): RangeTotals =>
   measureRanges(run.facts, to, ({ from }) => measureRun(run, from, to));
-
-/** A range begins with the run and with each command. Client requests, and further commands of one instant, begin none. */
-export function listRangeStarts(run: RecordedRunView, to = run.playhead): readonly Playhead[] {
-  const done = run.commands
-    .flatMap(({ command, outcome }) =>
-      outcome?.effect === 'done' && command.do !== 'request' ? outcome : [],
-    )
-    .filter(({ event }) => event < to.event)
-    .toSorted((a, b) => a.event - b.event);
-  return [RUN_START, ...done].filter(({ us }, at, all) => us !== all[at - 1]?.us);
-}

@@ -100,6 +100,17 @@ export function mergeIntervals(
 export const listLeaders = (intervals: readonly StatusInterval[]): readonly StatusInterval[] =>
   mergeIntervals(intervals, ({ working }) => working ?? '');
 
+/** Lists the times at which other nodes began to lead than before, with or without an outage in between. */
+export const listLeaderChanges = (
+  changes: readonly StatusChange[],
+  range: RunRange,
+): readonly Micros[] =>
+  listStatusIntervals(changes, range)
+    .map(({ working, conflicting, fromUs }) => ({ leaders: conflicting.join() || working, fromUs }))
+    .filter(({ leaders }) => leaders !== null)
+    .filter(({ leaders }, at, all) => at > 0 && leaders !== all[at - 1]!.leaders)
+    .map(({ fromUs }) => fromUs);
+
 /** Returns the position at which the outage at `position` began, or null if a leader is working. */
 export function findOutageStart(
   changes: readonly StatusChange[],

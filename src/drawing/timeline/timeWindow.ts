@@ -1,8 +1,8 @@
 /** The time ranges that exports show by default: the election at the playhead. */
 import type { Micros } from '../../engine/protocol';
 import { getKeyEvents } from '../../narration/key-events/keyEventList';
-import { KEY_EVENT_KINDS } from '../../narration/key-events/keyEvent';
-import type { EventSymbol, KeyEventKind } from '../../narration/key-events/keyEvent';
+import type { KeyEventKind } from '../../narration/key-events/keyEvent';
+import { findCause } from '../../narration/outcomes/findElection';
 import type { RunView } from '../../session/types';
 import { ROUND_US, hasRounds } from '../../narration/rounds/rounds';
 
@@ -41,7 +41,6 @@ function getDelaysPerWindow(run: RunView): number {
   return hasRounds(run) ? ROUNDS_PER_FLIGHT_WINDOW : DELAYS_PER_FLIGHT_WINDOW;
 }
 
-const FAULT_KINDS: readonly EventSymbol[] = ['crash', 'partition', 'fault'];
 const ELECTION_ACTION_KINDS: readonly KeyEventKind[] = [
   'electionOpened',
   'attempt',
@@ -54,21 +53,10 @@ const ELECTION_ACTION_KINDS: readonly KeyEventKind[] = [
  * election, if any. `endUs` is null while the election is in progress.
  */
 function findElectionAtPlayhead(run: RunView) {
-  const { us } = run.playhead;
-  const election = run.elections.findLast(({ startUs }) => startUs <= us);
-  const startUs = election?.startUs ?? 0;
-  const since = run.elections.findLast((one) => one.endUs !== null && one.endUs <= startUs);
-  const fault = getKeyEvents(run).all.findLast(
-    (keyEvent) =>
-      keyEvent.us <= startUs &&
-      keyEvent.us >= (since?.endUs ?? 0) &&
-      FAULT_KINDS.includes(KEY_EVENT_KINDS[keyEvent.kind].symbol),
-  );
-  return {
-    fromUs: Math.min(startUs, fault?.us ?? startUs),
-    startUs,
-    endUs: election?.endUs ?? null,
-  };
+  const events = Math.max(1, run.playhead.event);
+  const election = run.elections.findLast(({ startEvent }) => startEvent < events);
+  if (election === undefined) return { fromUs: 0, startUs: 0, endUs: null };
+  return { ...election, fromUs: findCause(run, election).us };
 }
 
 /** Returns a window from `fromUs` to `toUs`, or to beyond the playhead if the end is unknown. */

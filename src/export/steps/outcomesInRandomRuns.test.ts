@@ -7,7 +7,7 @@ import { createExportTextFormatter } from '../exportTextFormatter';
 import { generateFuzzTrial } from '../../fuzz/generateTrial';
 import { formatNodeNames } from '../../lib/nodeNames';
 import { listSeeds } from '../../lib/testing/testDepth';
-import { getStatus, listRangeStarts, measureRun } from '../../measure/measureAtPlayhead';
+import { getStatus, measureRun } from '../../measure/measureAtPlayhead';
 import { getRunEndUs } from '../../scenario/editing/commandTimeShift';
 import {
   loadAllAlgorithmVariants,
@@ -15,6 +15,7 @@ import {
 } from '../../session/testing/runScenarioDocument';
 import type { Session } from '../../session/types';
 import { describeOutcome } from '../../narration/outcomes/describeOutcome';
+import { findElection } from '../../narration/outcomes/findElection';
 import type { Outcome } from '../../narration/outcomes/findOutcomes';
 import { findOutcomeAt, listOutcomes } from '../../narration/outcomes/findOutcomes';
 
@@ -35,7 +36,12 @@ function checkTitle(run: Session, title: string, state: string) {
     return;
   }
   if (working === null) {
-    expect(`${state}: ${text}`).toMatch(/^none: no (working )?leader$/);
+    const live = world.candidates.map(world.node).filter(({ up }) => up);
+    const [followed, ...others] = new Set(live.map(({ belief }) => belief.leader));
+    if (followed && others.length === 0 && !world.node(followed).up)
+      expect(text).toBe(`no leader: the nodes follow ${name(followed)}, which has crashed`);
+    else expect(text).toMatch(/^no (working )?leader$/);
+    expect(state).toBe('none');
     return;
   }
   expect(state).toBe('leader');
@@ -49,7 +55,7 @@ function checkTitle(run: Session, title: string, state: string) {
 }
 
 function checkChanges(run: Session, detail: string) {
-  const from = listRangeStarts(run).at(-1)!;
+  const { from } = findElection(run, run.playhead);
   const { statusChanges, playhead } = run;
   const lasting = statusChanges.filter(
     ({ event, us }, at) =>
@@ -61,7 +67,7 @@ function checkChanges(run: Session, detail: string) {
 }
 
 function checkMetrics(run: Session, title: string, detail: string) {
-  const totals = measureRun(run, listRangeStarts(run).at(-1));
+  const totals = measureRun(run, findElection(run, run.playhead).from);
   const [, messages] = /([\d,]+) election message/.exec(detail) ?? [];
   for (const [, amount, unit, kind] of detail.matchAll(/([\d,.]+) (ms|s|min) (with|without) /g)) {
     const unitMs = UNITS_MS[unit as keyof typeof UNITS_MS];

@@ -1,12 +1,13 @@
 /** Chooses the steps that a picture shows. */
 import { listShownComments } from '../../comments/placeComments';
 import type { Micros } from '../../engine/protocol';
+import { findCause, findElection } from '../../narration/outcomes/findElection';
 import { listOutcomes } from '../../narration/outcomes/findOutcomes';
 import type { ListOptions } from '../../narration/outcomes/listedSteps';
 import { iterateListedSteps } from '../../narration/outcomes/listedSteps';
 import { cutStep } from '../../narration/steps/stepList';
 import type { RunStep } from '../../narration/steps/stepList';
-import { findBand, findLastFault } from '../../narration/steps/stepRows';
+import { findBand } from '../../narration/steps/stepRows';
 import type { Playhead, RunView } from '../../session/types';
 import type { ExportTimeRange } from '../eventLogExport';
 import { listOutcomeRows } from './outcomeRows';
@@ -32,11 +33,8 @@ export interface StepSelection {
 
 /** Returns the first event of the latest election, or the fault that led to it. */
 function findElectionCause(run: RunView): number {
-  const at = run.elections.findLastIndex(({ startEvent }) => startEvent < run.playhead.event);
-  const start = run.elections[at]?.startEvent;
-  if (start === undefined) return findLastFault(run, run.playhead.event)?.event ?? 0;
-  const fault = findLastFault(run, start + 1);
-  return fault !== null && fault.us >= (run.elections[at - 1]?.endUs ?? 0) ? fault.event : start;
+  const loss = run.elections.findLast(({ startEvent }) => startEvent < run.playhead.event);
+  return (loss ? findCause(run, loss) : findElection(run, run.playhead).from).event;
 }
 
 /**

@@ -11,7 +11,7 @@ import { getRunHistory } from '../runHistoryIndex';
 import { getRowClause } from '../steps/rowClause';
 import { findStepEvent, isHeadline } from '../steps/stepEvents';
 import { describeTraffic } from '../steps/traffic';
-import { findChangingLeaders } from './changingLeaders';
+import { hasChangingLeaders } from './changingLeaders';
 import { isFutile } from './futileSteps';
 import { isRoutineStep, listCauses } from './routineSteps';
 import type { ChapterProgress } from './settling';
@@ -76,7 +76,7 @@ function listChanges(run: RunView, from: number, to: number): readonly number[] 
 function noteChangingLeaders(run: RunView, search: Search, nextUs: Micros): void {
   const position = { event: run.trace.countAt(nextUs - 1), us: nextUs - 1 };
   if (search.isUnstable || position.us <= search.stepUs) return;
-  search.isUnstable = findChangingLeaders(run, position) !== null;
+  search.isUnstable = hasChangingLeaders(run, position);
   if (search.isUnstable) search.closed.push({ ...position, quietUntil: position.event });
 }
 

@@ -1,10 +1,11 @@
-/** Puts an outcome into words. It tells the status and the metrics at its time, and predicts nothing. */
+/** Puts an election's record into words, as of an outcome. It predicts nothing. */
 import type { NodeId } from '../../engine/protocol';
 import { electsOnlyOnce } from '../../lib/electsOnlyOnce';
 import { capitalizeNodeName, formatNodeNames as name } from '../../lib/nodeNames';
 import type { ClusterStatus } from '../../measure/clusterStatus';
 import { hasPrimary, listServers, needsQuorum } from '../../measure/clusterStatus';
-import { listRangeStarts, measureRun } from '../../measure/measureAtPlayhead';
+import type { MeasuredElection } from '../../measure/elections';
+import { listInterventions } from '../../measure/elections';
 import { getStatusAfter } from '../../measure/statusHistory';
 import type { Playhead, RunView } from '../../session/types';
 import { splitSentences } from '../captions/currentCaption';
@@ -17,7 +18,7 @@ import { createNarrationPhrase } from '../phraseFormat';
 import type { PhraseFormatter } from '../phraseFormat';
 import { getRunHistory } from '../runHistoryIndex';
 import { formatSpan, groupDigits } from '../steps/rowLabels';
-import { findChangingLeaders } from './changingLeaders';
+import { findElection } from './findElection';
 import { listOutcomes } from './findOutcomes';
 import { isCutOffFromService, viewAt } from './futileSteps';
 
@@ -34,6 +35,7 @@ interface Situation extends ClusterStatus {
   readonly run: RunView;
   readonly view: RunView;
   readonly event: number;
+  readonly election: MeasuredElection;
   readonly say: PhraseFormatter;
 }
 
@@ -100,7 +102,8 @@ function explainNoElection({ run, view, event }: Situation): string {
 }
 
 /** Says why no leader is working, with the sentence that the caption and its button have. */
-function explainOutage({ run, view, event, say }: Situation): string {
+function explainOutage(situation: Situation): string {
+  const { run, view, event, say } = situation;
   const { presentation } = run.algorithm;
   const isIdle = run.ended?.reason === 'quiet' && event === run.trace.length;
   const claimant = getRunHistory(run).believers.after(event)[0]?.node;
@@ -119,31 +122,40 @@ function explainOutage({ run, view, event, say }: Situation): string {
   const isOpen = election !== undefined && (election.endEvent ?? event) >= event;
   const isElecting =
     !claimant && isOpen && getRunHistory(run).hasAttempt(election.startEvent, event);
-  return !reason && isElecting
-    ? joinSentences('The election has not finished.', describeCost(run, view.playhead))
-    : say(reason ?? describeClusterStateAfter(run, event));
+  if (reason) return say(reason);
+  if (isElecting) return joinSentences('The election has not finished.', describeCost(situation));
+  // The title of that result says what the nodes believe.
+  const isTold = situation.election.result.kind === 'leaderDown';
+  return isTold ? '' : say(describeClusterStateAfter(run, event));
 }
 
-/** True if the same node has been the working leader ever since the last command. */
-function isLeaderKept({ run, view, event, working }: Situation): boolean {
-  const from = listRangeStarts(run, view.playhead).at(-1)!.event;
+/** True if the same node has been the working leader throughout the election. */
+function isLeaderKept({ run, election, event, working }: Situation): boolean {
+  const from = election.from.event;
   const changes = run.statusChanges.filter((one) => one.event >= from && one.event < event);
   const all = [getStatusAfter(run.statusChanges, from), ...changes];
-  return from > 0 && all.every((one) => one.working === working);
+  return all.every((one) => one.working === working);
 }
 
-/** Uses the Overview's range. A second outcome in one range would count the same election again. */
-function describeCost(run: RunView, to: Playhead): string {
-  const from = listRangeStarts(run, to).at(-1)!;
-  if (listOutcomes(run, from.event + 1, to.event - 1).length > 0) return '';
-  const { outageMs, twoActiveLeadersMs, electionMessages: count } = measureRun(run, from, to);
+/** Says since when a number counts, unless that is the last thing that was done to the cluster. */
+function describeStart({ run, election }: Situation): string {
+  const { us } = election.from;
+  if ((listInterventions(run, election).at(-1)?.outcome!.us ?? us) === us) return '';
+  return `, counted from ${us === 0 ? 'the start' : formatSpan(run, us)}`;
+}
+
+/** An election's second outcome would repeat the cost that its first has told. */
+function describeCost(situation: Situation): string {
+  const { run, election } = situation;
+  if (listOutcomes(run, election.from.event + 1, election.to.event - 1).length > 0) return '';
+  const { outageMs, twoActiveLeadersMs, electionMessages: count } = election.cost;
   const costs = [
     outageMs > 0 && `${formatSpan(run, outageMs * 1000)} without a working leader`,
     twoActiveLeadersMs > 0 &&
       `${formatSpan(run, twoActiveLeadersMs * 1000)} with two active leaders`,
     count > 0 && `${groupDigits(count)} election message${count === 1 ? '' : 's'}`,
   ].filter(Boolean);
-  return costs.length > 0 ? `${costs.join(', ')}.` : '';
+  return costs.length > 0 ? `${costs.join(', ')}${describeStart(situation)}.` : '';
 }
 
 /** Says why the nodes that are cut off from the leader have not elected another. */
@@ -162,7 +174,7 @@ function explainCutOff(situation: Situation, leader: NodeId, apart: readonly Nod
 
 function describeLeader(situation: Situation, leader: NodeId): Omit<OutcomeText, 'state'> {
   const { run, view, event, stale } = situation;
-  const { world, algorithm, playhead } = view;
+  const { world, algorithm } = view;
   const master = hasPrimary(view) ? findWorkingLeader(run, event) : null;
   const isKept = stale.length === 0 && isLeaderKept(situation);
   const leads = `${name(leader)} ${isKept ? 'still ' : ''}${master === null ? 'leads' : 'holds the lock'}`;
@@ -177,7 +189,7 @@ function describeLeader(situation: Situation, leader: NodeId): Omit<OutcomeText,
       detail: joinSentences(...stale.slice(0, 2).map((id) => explainStaleLeader(situation, id))),
     };
   }
-  const cost = isKept ? '' : describeCost(run, playhead);
+  const cost = isKept ? '' : describeCost(situation);
   if (master !== null)
     return {
       title: `${leads} and leads`,
@@ -214,25 +226,33 @@ export function describeOutcome(
 ): OutcomeText {
   const { event } = position;
   const status = getStatusAfter(run.statusChanges, event);
-  const situation = { ...status, run, view: viewAt(run, position), event, say };
-  const { working, conflicting } = status;
-  const changing = findChangingLeaders(run, position);
-  if (changing !== null) {
-    const detail = `The leadership has changed ${groupDigits(changing.count)} times in ${formatSpan(run, changing.spanUs)}.`;
-    return { state: 'none', title: 'No stable leader', detail };
+  const election = findElection(run, position);
+  const situation = { ...status, run, view: viewAt(run, position), event, election, say };
+  const { result, from, to } = election;
+  switch (result.kind) {
+    case 'unstable': {
+      const detail = `The leadership has changed ${groupDigits(result.changes)} times in ${formatSpan(run, to.us - from.us)}.`;
+      return { state: 'none', title: 'No stable leader', detail };
+    }
+    case 'splitBrain': {
+      const title = `Split brain: ${name(...result.leaders)} ${result.leaders.length === 2 ? 'both' : 'all'} lead`;
+      return { state: 'conflict', title, detail: joinSentences(explainSplitBrain(situation)) };
+    }
+    case 'leaderDown': {
+      const title = `No leader: the nodes follow ${name(result.leader)}, which has crashed`;
+      return { state: 'none', title, detail: joinSentences(explainOutage(situation)) };
+    }
+    case 'noLeader': {
+      const hasClaimant = result.claimants.length > 0;
+      const title = hasClaimant ? 'No working leader' : 'No leader';
+      const obstacle = hasClaimant ? explainNoElection(situation) : '';
+      return { state: 'none', title, detail: joinSentences(explainOutage(situation), obstacle) };
+    }
+    case 'leader': {
+      const { title, detail } = describeLeader(situation, result.leader);
+      return { state: 'leader', title: capitalizeNodeName(title), detail };
+    }
   }
-  if (conflicting.length > 0) {
-    const title = `Split brain: ${name(...conflicting)} ${conflicting.length === 2 ? 'both' : 'all'} lead`;
-    return { state: 'conflict', title, detail: joinSentences(explainSplitBrain(situation)) };
-  }
-  if (working === null) {
-    const hasClaimant = getRunHistory(run).believers.after(event).length > 0;
-    const title = hasClaimant ? 'No working leader' : 'No leader';
-    const obstacle = hasClaimant ? explainNoElection(situation) : '';
-    return { state: 'none', title, detail: joinSentences(explainOutage(situation), obstacle) };
-  }
-  const { title, detail } = describeLeader(situation, working);
-  return { state: 'leader', title: capitalizeNodeName(title), detail };
 }
 
 /** The outcome as a caption. A reason that begins by saying that there is no leader needs no title. */

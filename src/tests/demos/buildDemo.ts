@@ -1,9 +1,10 @@
 /** Builds random demos the way a lecturer does: by stepping through a run, and acting where it rests. */
-import alea from 'seedrandom/lib/alea.js';
+
 import { iterateStops } from '../../comments/iterateStops';
 import { simulateStops } from '../../comments/listStops';
 import type { Stop } from '../../comments/stopTypes';
 import type { CommandAction } from '../../engine/protocol';
+import { RandomStream } from '../../lib/seededRandomStream';
 import { getStatus } from '../../measure/measureAtPlayhead';
 import type { Scenario } from '../../scenario/types';
 import { listMoves } from '../../session/moves/listMoves';
@@ -75,8 +76,8 @@ function actAmongHeldMoves(run: Session, choose: Choose): void {
 
 /** Returns a demo with two to four faults. The first follows the first election. */
 export async function buildDemo(algorithm: string, seed: number): Promise<Demo> {
-  const random = alea(`demo ${algorithm} ${seed}`);
-  const choose: Choose = (items) => items[Math.floor(random() * items.length)];
+  const random = new RandomStream(`demo ${algorithm} ${seed}`);
+  const choose: Choose = (items) => items[random.between(0, items.length - 1)];
   const run = await openScenarioDocument({ algorithm, nodes: choose([3, 5, 5]), seed: `${seed}` });
   const places = Array.from({ length: choose([2, 3, 4])! }, (_, at) =>
     choose(at === 0 ? PLACES.slice(0, 2) : PLACES),

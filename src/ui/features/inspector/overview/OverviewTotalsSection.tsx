@@ -1,17 +1,37 @@
-/** The Overview's metrics, from one command to the next or to the playhead. */
+/** The result and the cost of one election, up to the playhead at most. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../../i18n/formatNumber';
-import { countMessages, listRangeStarts, measureRun } from '../../../../measure/measureAtPlayhead';
+import { countMessages } from '../../../../measure/measureAtPlayhead';
 import { sumCounts } from '../../../../measure/messageTotals';
 import { METRICS } from '../../../../measure/metrics';
+import type { MeasuredElection } from '../../../../measure/elections';
+import { describeOutcome } from '../../../../narration/outcomes/describeOutcome';
+import { findElection } from '../../../../narration/outcomes/findElection';
+import { listOutcomes } from '../../../../narration/outcomes/findOutcomes';
+import type { RunView } from '../../../../session/types';
 import { Button } from '../../../components/Button';
-import { useApp, useSessionTick } from '../../../state/context/appContext';
+import { useApp, useGuide, useSessionTick } from '../../../state/context/appContext';
 import { usePhraseFormatter } from '../../../lib/translateCaptions';
 import { useTimeFormatter } from '../../../../i18n/initTranslations';
 import { getClockUs } from '../../../../session/clockTime';
+
+/** Lists the elections from the one with this event up to the playhead. */
+function listElectionsFrom(run: RunView, event: number): readonly MeasuredElection[] {
+  const all = [findElection(run, { event: run.playhead.event, us: getClockUs(run) })];
+  while (all[0]!.from.event > event) all.unshift(findElection(run, all[0]!.from));
+  return all;
+}
+
+/** The latest election has a result once it has had its outcome, for as long as nothing changes. */
+function hasResult(run: RunView, { from, to, result }: MeasuredElection): boolean {
+  if (to.event < run.playhead.event || result.kind === 'unstable') return true;
+  return listOutcomes(run, from.event + 1, to.event).some(
+    ({ us, quietUntil }) => us <= to.us && quietUntil >= to.event,
+  );
+}
 
 export function OverviewTotals(): ReactNode {
   const { t, i18n } = useTranslation();
@@ -19,43 +39,51 @@ export function OverviewTotals(): ReactNode {
   const { session } = useApp();
   const say = usePhraseFormatter(session.algorithm);
   useSessionTick();
-  /** The range that the user selected, or null for the latest. */
-  const [chosen, setChosen] = useState<number | null>(null);
-  const starts = listRangeStarts(session);
-  const latest = starts.length - 1;
-  const index = Math.min(chosen ?? latest, latest);
-  const choose = (next: number): void => setChosen(next === latest ? null : next);
-  const now = { event: session.playhead.event, us: getClockUs(session) };
-  const range = { from: starts[index]!, to: starts[index + 1] ?? now };
-  const totals = measureRun(session, range.from, range.to);
+  const hidesResult = useGuide(({ hidesOutcomes, isSilent }) => hidesOutcomes || isSilent);
+  /** An event of the election that the user selected, or infinite for the latest. */
+  const [chosen, setChosen] = useState(Infinity);
+  const shown = listElectionsFrom(session, chosen);
+  const range = shown[0]!;
+  const totals = range.cost;
+  const [isFirst, isLatest] = [range.from.event === 0, shown.length === 1];
   const { election, other } = countMessages(session, range);
   const format = (count: number): string => formatNumber(count, 0, i18n.language);
   const otherTypes = [...other].map(([type, count]) => `${type}\u00a0${format(count)}`).join(', ');
-  const titleKey =
-    index < latest ? 'overview.range' : index > 0 ? 'overview.since' : 'overview.sinceStart';
+  const titleKey = !isLatest
+    ? 'overview.range'
+    : isFirst
+      ? 'overview.sinceStart'
+      : 'overview.since';
   return (
     <section className="overview__election">
       <div className="overview__heading">
         <h3>
           {t(titleKey, { from: times.instant(range.from.us), to: times.instant(range.to.us) })}
         </h3>
-        {latest >= 1 && (
+        {!(isFirst && isLatest) && (
           <>
             <Button
               label={t('overview.previous')}
               icon={ChevronLeft}
-              disabledReason={index === 0 ? t('overview.isFirst') : null}
-              onPress={() => choose(index - 1)}
+              disabledReason={isFirst ? t('overview.isFirst') : null}
+              onPress={() => setChosen(range.from.event - 1)}
             />
             <Button
               label={t('overview.next')}
               icon={ChevronRight}
-              disabledReason={index === latest ? t('overview.isLatest') : null}
-              onPress={() => choose(index + 1)}
+              disabledReason={isLatest ? t('overview.isLatest') : null}
+              onPress={() => setChosen(shown.length > 2 ? range.to.event : Infinity)}
             />
           </>
         )}
       </div>
+      {!hidesResult && (
+        <p className="overview__result">
+          {hasResult(session, range)
+            ? describeOutcome(session, range.to, say).title
+            : t('overview.unsettled')}
+        </p>
+      )}
       <dl className="overview__facts">
         {(['outageMs', 'twoActiveLeadersMs', 'attempts'] as const).map((id) => (
           <div key={id} data-tip={METRICS[id].definition}>
