@@ -5,7 +5,16 @@
  * @module-tag full
  */
 import { spawn } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, relative } from 'node:path';
@@ -74,6 +83,23 @@ describe('script errors', () => {
     const { code, output } = await runScript(`scripts/${script}.mjs`, [], {}, old);
     expect(code).toBe(1);
     expect(output).toMatch(/^Conclave requires Node\.js 26 or later, but found 18\.20\.1\. .+\.$/);
+  });
+
+  it('conclave names the command to use in a clone that has not been built', async () => {
+    const clone = join(folder, 'clone');
+    cpSync(join(ROOT, 'scripts'), join(clone, 'scripts'), { recursive: true });
+    cpSync(join(ROOT, 'package.json'), join(clone, 'package.json'));
+    const expectAdvice = async (args: string[], command: string): Promise<void> =>
+      expect(await runNode([join(clone, 'scripts/conclave.mjs'), ...args])).toEqual({
+        code: 1,
+        output: `Conclave has not been built in this folder. Run: ${command}\n`,
+      });
+    await expectAdvice(['run', 'my demo.json'], 'npm run -s sim -- run "my demo.json"');
+    await expectAdvice([], 'npm start');
+    mkdirSync(join(clone, 'dist'));
+    writeFileSync(join(clone, 'dist/index.html'), '');
+    const classroom = ['--class', '--host', LOOPBACK, '--port', '0'];
+    await expectAdvice(classroom, `npm start -- ${classroom.join(' ')}`);
   });
 
   it('start reports a port in use and suggests another', async () => {
