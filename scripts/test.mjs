@@ -1,6 +1,6 @@
 /**
  * The three test commands. Every stage runs even if an earlier one failed, and failed stages print their output. The
- * totals on the last line count tests and stages.
+ * totals on the last line count tests and stages, and each failure once.
  *
  * - `npm test`: the static checks, and the tests without the tag `full`.
  * - `npm run test:full`: the tests with that tag, the package, the JavaScript engines and fuzzing, with fixed seeds.

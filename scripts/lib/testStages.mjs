@@ -23,7 +23,7 @@ export function createNodeStage(name, ...command) {
 
 /**
  * @param {Stage} options
- * @returns {Promise<Counts>} the stage's tests, plus one for the stage itself
+ * @returns {Promise<Counts>} the stage's tests, plus one for the stage itself unless a failed test explains its failure
  */
 async function runStage({ name, run, showsOutput = false }) {
   const startMs = performance.now();
@@ -49,7 +49,7 @@ async function runStage({ name, run, showsOutput = false }) {
   );
   return code === 0
     ? { passed: passed + 1, failed, skipped }
-    : { passed, failed: failed + 1, skipped };
+    : { passed, failed: Math.max(failed, 1), skipped };
 }
 
 /**
