@@ -167,6 +167,8 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     rolldownOptions: {
       output: {
         codeSplitting: { groups: CHUNK_GROUPS },
+        // The default alphabet has `_`, and GitHub Pages omits a file whose name starts with it.
+        hashCharacters: 'base36',
         // A shared chunk would be named after an arbitrary module, and the first load lists hundreds, so the hashes are short too.
         chunkFileNames: ({ isDynamicEntry }) =>
           `assets/${isDynamicEntry ? '[name]-' : ''}[hash:7].js`,

@@ -6,12 +6,15 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { Plugin } from 'vite';
+import { build } from 'vite';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { getHeadersByPath, formatHeadersFile, buildPagePolicy } from './lib/csp.mjs';
 import { addImportExtensions } from './lib/declarations.mjs';
 import { fillEmbedTemplate, buildEmbedPolicy } from './lib/embedBuild.mjs';
 import { appendLicenses } from './lib/licenses.mjs';
 import { escapeInlineScript, buildSingleFilePolicy, inlineAssets } from './lib/singleFileBuild.mjs';
+import { createSiteManifestPlugin } from './lib/siteManifestBuild.mjs';
 import { LOOPBACK } from './lib/project.mjs';
 import { resolveFile, parseHeadersFile, serve } from './lib/staticServer.mjs';
 
@@ -143,3 +146,26 @@ describe('the embed page', () => {
     expect(() => fillEmbedTemplate(html.replace('</head>', ''), parts)).toThrow(/no <\/head>/);
   });
 });
+
+it.each(['assets/_k3.css', '.well-known/a.txt', '_images/a.webp'])(
+  'the build refuses %s, which GitHub Pages would omit',
+  async (fileName) => {
+    const emit: Plugin = {
+      name: 'emit',
+      generateBundle() {
+        for (const name of ['_headers', 'assets/a_b.js', fileName])
+          this.emitFile({ type: 'asset', fileName: name, source: '' });
+      },
+    };
+    const plugins = [emit, createSiteManifestPlugin()];
+    await expect(
+      build({
+        root: site,
+        configFile: false,
+        logLevel: 'silent',
+        plugins,
+        build: { write: false },
+      }),
+    ).rejects.toThrow(`GitHub Pages would omit ${fileName}. `);
+  },
+);

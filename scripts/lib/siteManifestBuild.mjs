@@ -6,6 +6,8 @@ import { ROOT } from './project.mjs';
 const NAME = 'site.json';
 /** A cache could serve the page from another build, and many hosts do not serve `_headers`. */
 const INLINED = ['index.html', '_headers'];
+/** GitHub Pages omits these files and folders. Only a `.nojekyll` at the root of the whole site would prevent that. */
+const OMITTED_BY_JEKYLL = /(^|\/)[_.#~]|~$/;
 
 /**
  * Must come after every plugin that emits a file.
@@ -26,6 +28,9 @@ export function createSiteManifestPlugin() {
         const paths = [NAME, ...Object.keys(bundle), ...readdirSync(join(ROOT, 'public'))].filter(
           (name) => !INLINED.includes(name),
         );
+        const omitted = paths.filter((path) => OMITTED_BY_JEKYLL.test(path));
+        if (omitted.length > 0)
+          throw new Error(`GitHub Pages would omit ${omitted.join(', ')}. Choose another name.`);
         const source = JSON.stringify({ paths, texts: Object.fromEntries(texts) });
         this.emitFile({ type: 'asset', fileName: NAME, source });
       },

@@ -24,9 +24,7 @@ export async function buildSiteZip(): Promise<Blob> {
     zip.add(file);
     file.push(bytes, true);
   };
-  // Without `.nojekyll`, GitHub Pages leaves out names that start with an underscore.
-  for (const [path, text] of Object.entries({ ...texts, '.nojekyll': '' }))
-    add(path, strToU8(text));
+  for (const [path, text] of Object.entries(texts)) add(path, strToU8(text));
   // Compressing each file as it arrives keeps the page responsive.
   await Promise.all(paths.map(async (path) => add(path, await fetchSiteFile(path))));
   zip.end();
