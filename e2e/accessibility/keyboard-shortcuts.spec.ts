@@ -15,6 +15,7 @@ import { FaultEditor } from '../support/faultsPageObject';
 import { FirstScreen, getDialogHeading } from '../support/firstScreenPageObject';
 import { waitForPaint } from '../support/geometry';
 import { clearFocus } from '../support/keyboardFocus';
+import { LeaderBar } from '../support/leaderBarPageObject';
 import { openRaftRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
 import { PlaybackControls } from '../support/playbackPageObject';
@@ -433,5 +434,36 @@ test(
       await expectNoEffect('turned off');
       await checkMovesPlayhead('Shift+ArrowLeft', -1)(conclave, page);
     });
+  },
+);
+
+test(
+  'shortcuts repeat, and work on a checkbox, with AltGr and from a remote',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRaftRun(page, 'rest');
+    const steps = await new StepsPage(conclave).open();
+    await clearFocus(page);
+    const start = await conclave.event();
+    const expectEvent = (offset: number) =>
+      expect.poll(() => conclave.event()).toBe(start + offset);
+    const dispatch = (init: object) => page.dispatchEvent('body', 'keydown', init);
+
+    for (let count = 0; count < 3; count++) await page.keyboard.down(',');
+    await page.keyboard.up(',');
+    await expectEvent(-3);
+
+    await steps.filterButton.click();
+    await steps.everyEvent.focus();
+    await press(page, '.');
+    await expectEvent(-2);
+
+    await steps.search.pressSequentially('c.,,');
+    await expect(steps.search).toHaveValue('c.,,');
+    await dispatch({ key: '.', code: '' });
+    await expectEvent(-1);
+
+    await dispatch({ key: '[', code: 'Digit8', modifierAltGraph: true });
+    await expect(new LeaderBar(conclave).loopHandles).not.toHaveCount(0);
   },
 );

@@ -67,11 +67,11 @@ export function formatShortcut({ keys, shown }: KeyBindings): Shortcut {
 }
 
 /**
- * True for a character key with no modifier except Shift. Users must be able to disable these (WCAG
+ * True for a character key with no modifier except Shift or AltGr. Users must be able to disable these (WCAG
  * 2.1.4).
  */
 export function isSingleKeyShortcut(binding: string): boolean {
-  return /^(Shift\+)?(.|Digit\d|Numpad\w+)$/.test(binding);
+  return /^(Shift\+|AltGraph\+)?(.|Digit\d|Numpad\w+)$/.test(binding);
 }
 
 /** The details of a key press that `shouldIgnoreShortcut` needs. */
@@ -118,7 +118,7 @@ export function shouldIgnoreShortcut(press: KeyPress): boolean {
 }
 
 /**
- * Builds the key map for tinykeys. `shouldIgnore` and `areSingleKeysEnabled` are checked on every
+ * Maps each binding to its handler. `shouldIgnore` and `areSingleKeysEnabled` are checked on every
  * key press.
  */
 export function createKeyBindingMap<A extends KeyBindings>(

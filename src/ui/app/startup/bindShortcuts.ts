@@ -1,5 +1,5 @@
 /** Binds the app's global keyboard shortcuts. */
-import { tinykeys } from 'tinykeys';
+import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { pageActionList } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
@@ -7,8 +7,7 @@ import { getComparison, isRunHidden, getShownApp } from '../../state/context/cur
 import { isSidePanelOpen } from '../../state/context/sidePanel';
 import { createKeyBindingMap, shouldIgnoreShortcut } from '../../lib/keyboardShortcuts';
 
-/** Returns a function that unbinds the shortcuts. */
-export function bindShortcuts(anyApp: App, actions = pageActionList): () => void {
+export function bindShortcuts(anyApp: App, actions = pageActionList): void {
   const shouldIgnore = (event: KeyboardEvent): boolean => {
     const app = getShownApp(anyApp);
     // Ignore shortcuts once a dialog is requested, because the user may start typing before it has
@@ -31,8 +30,7 @@ export function bindShortcuts(anyApp: App, actions = pageActionList): () => void
     });
   };
   const areSingleKeysEnabled = (): boolean => pageStore.getState().singleKeys;
-  return tinykeys(
-    window,
+  const bindings = Object.entries(
     createKeyBindingMap(
       actions,
       (action, binding) => {
@@ -49,5 +47,11 @@ export function bindShortcuts(anyApp: App, actions = pageActionList): () => void
       shouldIgnore,
       areSingleKeysEnabled,
     ),
-  );
+  ).map(([keys, run]) => ({ press: parseKeybinding(keys)[0]!, run }));
+  // The listener of tinykeys would drop repeats, keys on a checkbox, and a remote's keys without a `code`.
+  window.addEventListener('keydown', (event) => {
+    // Autofill sends a plain `Event`.
+    if (event instanceof KeyboardEvent)
+      bindings.find(({ press }) => matchKeybindingPress(event, press))?.run(event);
+  });
 }

@@ -169,6 +169,8 @@ export const PLAYBACK_PAGE_ACTIONS = {
     words: 'Set the loop start at the playhead',
     button: 'Set start',
     keys: ['['],
+    // Many layouts type brackets with AltGr.
+    aliases: ['AltGraph+['],
     go: createLoopMarker('fromUs'),
   },
   loopTo: {
@@ -176,6 +178,7 @@ export const PLAYBACK_PAGE_ACTIONS = {
     words: 'Set the loop end at the playhead',
     button: 'Set end',
     keys: [']'],
+    aliases: ['AltGraph+]'],
     go: createLoopMarker('toUs'),
   },
   stops: {
