@@ -133,6 +133,9 @@ const LATER_CHUNKS = [
   /((Code|Grading|Notes|Teach)Page|Moodle|Policy|PythonLoader|ScormPlayer|Setup)-/,
 ];
 
+/** A timeout only ends a test that hangs. A busy machine must never reach it. */
+const HANG_MS = 1_200_000;
+
 const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
   base: './',
   // An unknown URL returns 404 instead of falling back to index.html.
@@ -187,14 +190,9 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     isolate: false,
     maxWorkers: 2,
     sequence: { sequencer: SlowestFirstSequencer },
-    testTimeout: 60_000,
-    tags: [
-      {
-        name: 'full',
-        description: 'Run by `npm run test:full` instead of `npm test`.',
-        timeout: 1_200_000,
-      },
-    ],
+    testTimeout: HANG_MS,
+    hookTimeout: HANG_MS,
+    tags: [{ name: 'full', description: 'Run by `npm run test:full` instead of `npm test`.' }],
     coverage: {
       provider: 'v8',
       include: ['src/**/*.{ts,tsx}'],

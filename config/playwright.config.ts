@@ -43,13 +43,16 @@ const TESTS: Config = {
   testDir: join(ROOT, 'e2e'),
   projects: [{ name: 'chromium', testDir: join(ROOT, 'dist-e2e') }],
   build: { external: ['**/dist-e2e/**'] },
-  timeout: 120_000,
+  // Timeouts only end a test that hangs. A busy machine must never reach them.
+  timeout: 600_000,
+  expect: { timeout: 60_000, toPass: { timeout: 120_000 } },
   reporter: [
     ['line'],
     ['json', { outputFile: join(ROOT, 'test-results/page.json') }],
     ['html', { open: 'never', outputFolder: join(ROOT, 'playwright-report') }],
   ],
   use: {
+    actionTimeout: 120_000,
     speedFactor: 6,
     runsIdleCallbacks: false,
     trace: { mode: 'on-first-retry', screenshots: false, sources: false },

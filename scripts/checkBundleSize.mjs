@@ -8,7 +8,7 @@ import { gzipSync } from 'node:zlib';
 
 const BUDGET_BYTES = 350_000;
 
-const TIMEOUT_MS = 30_000;
+const TIMEOUT_MS = 120_000;
 
 const { LOOPBACK, ROOT, buildIfStale } = await import('./lib/project.mjs');
 const { LAUNCH_ARGS, ensureBrowser } = await import('./lib/findBrowser.mjs');
@@ -53,7 +53,7 @@ async function measureFirstLoad(url) {
     });
     await context.addInitScript(recordAnimationStart);
     const page = await context.newPage();
-    await page.goto(url);
+    await page.goto(url, { timeout: TIMEOUT_MS });
     const moving = page.locator('html[data-moving-at]');
     await moving.waitFor({ state: 'attached', timeout: TIMEOUT_MS }).catch(() => {
       throw new Error(

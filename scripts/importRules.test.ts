@@ -276,7 +276,7 @@ describe('the import rules', () => {
     }
     symlinkSync(join(ROOT, 'node_modules'), join(folder, 'node_modules'));
     found = findViolations(cases);
-  }, 60_000);
+  });
 
   it.each(MODULE_EXAMPLES.map(([moduleName]) => moduleName))(
     '%s may import only its allowed modules and packages',
@@ -318,5 +318,5 @@ describe('the import rules', () => {
       ['algorithms/registry.ts', createImport('algorithms/x.ts', 'algorithms/raft/index'), null],
     ]);
     expect(eager.get('algorithms/registry.ts')).toEqual(['registry-lazy']);
-  }, 60_000);
+  });
 });

@@ -148,7 +148,7 @@ beforeAll(() => {
   for (const { filename, code = 'unreadable' } of diagnostics) {
     violations.set(filename, (violations.get(filename) ?? new Set()).add(code));
   }
-}, 60_000);
+});
 
 describe('the determinism rules', () => {
   it.each(addToModules(DETERMINISTIC_MODULES, INEXACT))(

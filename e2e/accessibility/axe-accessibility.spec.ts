@@ -219,7 +219,7 @@ test('the counterexample search and its explanation have no violations', FULL, a
   await new WhatIfPage(conclave).findCounterexample(
     'What if a follower can vote twice in one term?',
   );
-  await expect(new ExplanationPanel(conclave).replay).toBeVisible({ timeout: 60_000 });
+  await expect(new ExplanationPanel(conclave).replay).toBeVisible();
   await expectNoAxeViolations(page, 'explanation');
 });
 
@@ -251,7 +251,7 @@ test(
     await editor.chooseAssignment('Ring election');
     await expectNoAxeViolations(page, 'assignment');
     await editor.runTests.click();
-    await expect(editor.testSummary).toHaveText(/^\d of 7 tests passed/, { timeout: 60_000 });
+    await expect(editor.testSummary).toHaveText(/^\d of 7 tests passed/);
     await expectNoAxeViolations(page, 'tests');
   },
 );
@@ -281,14 +281,11 @@ test('a presented lesson and its speaker notes have no violations', FULL, async 
   await presentation.enter();
   await expectNoAxeViolations(page, 'a presented question');
   await expect
-    .poll(
-      async () => {
-        await page.keyboard.press('PageDown');
-        await notes.readUpNext();
-        return lesson.revealedAnswer.count();
-      },
-      { timeout: 60_000 },
-    )
+    .poll(async () => {
+      await page.keyboard.press('PageDown');
+      await notes.readUpNext();
+      return lesson.revealedAnswer.count();
+    })
     .toBe(1);
   await expectNoAxeViolations(page, 'its answer');
 });

@@ -9,8 +9,6 @@ import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { createShareLink } from '../support/runMomentShareLinks';
 
-const SLOW = { timeout: 30_000 };
-
 const SIDES = {
   title: 'Sides',
   scenario: 'raft/old-leader',
@@ -84,13 +82,12 @@ for (const translator of TRANSLATORS) {
       await findButton(page, '.*The majority').click();
       await expect(panel).toContainText(
         new RegExp(`\\bCORRECT\\..*${inSentence('n5')} GOT THREE VOTES`),
-        SLOW,
       );
       await expectIntact(page);
       await findButton(page, 'Next').click();
       await panel.getByRole('radio', { name: 'n4', exact: true }).check();
       await findButton(page, 'Check answer').click();
-      await findButton(page, 'Finish').click(SLOW);
+      await findButton(page, 'Finish').click();
       await expect(panel).toContainText('2 OF 2');
       await expectIntact(page);
     });
@@ -130,7 +127,7 @@ onMessage: { ELECTION(state, node, { id }) { state.leader = id; } },
 };`;
       await editor.replaceCode(source);
       await editor.runTests.click();
-      await expect(editor.testSummary).toHaveText(/^\d OF 7 TESTS PASSED$/, SLOW);
+      await expect(editor.testSummary).toHaveText(/^\d OF 7 TESTS PASSED$/);
       await editor.showFailedRun('Three nodes');
       await expect(editor.stateChanges).toContainText('leader: ');
       await editor.expectSource(source);
@@ -144,10 +141,7 @@ onMessage: { ELECTION(state, node, { id }) { state.leader = id; } },
       await expect(caption).toBeVisible();
       await startTranslator(page, translator);
       await findButton(page, 'Play').click();
-      await expect(page.getByRole('list', { name: 'Node states' })).toContainText(
-        'IS THE LEADER',
-        SLOW,
-      );
+      await expect(page.getByRole('list', { name: 'Node states' })).toContainText('IS THE LEADER');
       await expectIntact(page);
     });
   });

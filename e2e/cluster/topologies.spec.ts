@@ -75,6 +75,6 @@ test(
     await form.showAnswer.click();
     await expect(answer.count('Messages in total', 42)).toBeVisible();
     await exercise.plotAgainstN.click();
-    await expect(exercise.plot).toContainText('Exact count: 2mD', { timeout: 60_000 });
+    await expect(exercise.plot).toContainText('Exact count: 2mD');
   },
 );

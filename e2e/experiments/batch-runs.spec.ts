@@ -24,7 +24,7 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
     const { dots } = batch;
     await chooseOption(batch.runs, '100');
     await batch.run.click();
-    await expect(dots).toHaveAttribute('aria-valuemax', '100', { timeout: 60_000 });
+    await expect(dots).toHaveAttribute('aria-valuemax', '100');
     await expect(dots).toContainText('Number of runs');
     await expect(dots).toContainText('No working leader (ms)');
     await expect(batch.dialog).toContainText('Fault: the leader crashes.');
@@ -60,13 +60,11 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
     await chooseOption(batch.sweep, 'electionTimeoutMs');
     await batch.values.fill('[150,200], [150,300]');
     await batch.run.click();
-    await expect(batch.chart).toHaveAccessibleName(/by Election timeout \(ms\)$/, {
-      timeout: 60_000,
-    });
+    await expect(batch.chart).toHaveAccessibleName(/by Election timeout \(ms\)$/);
     await expect(batch.cells(/^150–300/)).toHaveText([/ms$/, /ms$/, /ms$/, '171 ms']);
     await expect(batch.chart).toContainText('Published');
     await expect(batch.dialog).toContainText('Figure 16 of the extended Raft paper');
-    await expect(batch.run).toBeVisible({ timeout: 60_000 });
+    await expect(batch.run).toBeVisible();
     expect(await findAxeViolations(page)).toEqual([]);
     await batch.values.fill('[150,200], nonsense');
     await batch.run.click();
@@ -93,7 +91,7 @@ test('split brain that never ends is shown as such', FULL, async ({ page }) => {
   await batch.open();
   await chooseOption(batch.runs, '100');
   await batch.run.click();
-  await batch.metric.waitFor({ timeout: 60_000 });
+  await batch.metric.waitFor();
   await chooseOption(batch.metric, 'twoActiveLeadersMs');
   const never = 'did not end';
   await expect(batch.cells(/^Bully/)).toHaveText([never, never, never, '100 of 100']);
@@ -108,7 +106,7 @@ test('split brain that never ends is shown as such', FULL, async ({ page }) => {
   await test.step('a heading of the comparison table charts its metric', async () => {
     await page.keyboard.press('Escape');
     await conclave.button('No working leader').click();
-    await expect(batch.metric).toHaveText('No working leader', { timeout: 60_000 });
+    await expect(batch.metric).toHaveText('No working leader');
     await expect(batch.cells(/^Raft/).first()).toHaveText(/^\d{3}\sms$/);
   });
 
@@ -134,7 +132,7 @@ test('a run that opens in a branch keeps the way back to the lesson', FULL, asyn
   await batch.open();
   await chooseOption(batch.runs, '100');
   await batch.run.click();
-  await expect(batch.dots).toHaveAttribute('aria-valuemax', '100', { timeout: 60_000 });
+  await expect(batch.dots).toHaveAttribute('aria-valuemax', '100');
   await batch.dots.press('End');
   await batch.dots.press('Enter');
   await expect(batch.backToAllRuns).toBeVisible();

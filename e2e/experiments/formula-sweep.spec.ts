@@ -31,7 +31,7 @@ test('picks an algorithm by keyboard, and plots its formulas against n', FULL, a
   await expect(getAlgorithmPicker(page)).toContainText('Bully');
   const batch = new BatchRunDialog(conclave);
   await batch.openFormulaPlot();
-  await expect(batch.chart).toContainText('Worst case: n² − n − 1', { timeout: 60_000 });
+  await expect(batch.chart).toContainText('Worst case: n² − n − 1');
   await batch.showNumbers.click();
   await expect(batch.row('25 599 599')).toBeVisible();
   const svg = (await downloadFile(batch.saveSvg)).text;
@@ -45,7 +45,7 @@ test('picks an algorithm by keyboard, and plots its formulas against n', FULL, a
     await batch.nodeCounts.fill('4, 51');
     await expect(batch.nodeCounts).toHaveAccessibleDescription(/from 1 to 50/);
     await batch.nodeCounts.fill('4, 10');
-    await expect(batch.row('10 40 40')).toBeVisible({ timeout: 60_000 });
+    await expect(batch.row('10 40 40')).toBeVisible();
     await expect(batch.chart).toHaveText(
       /BullyWorst case.*FranklinBest case: 4nif all nodes start.*ELECTION/,
     );

@@ -171,11 +171,9 @@ test('Compare all five opens before the partition, which splits three of them', 
   });
 
   await conclave.button('Run 100 times').click();
-  await expect(page.getByRole('img', { name: /^No working leader: each of 100 runs/ })).toBeVisible(
-    {
-      timeout: 30_000,
-    },
-  );
+  await expect(
+    page.getByRole('img', { name: /^No working leader: each of 100 runs/ }),
+  ).toBeVisible();
   expect((await comparison.readMetrics('Bully'))['Two active leaders']).toBe('100 runs');
   await conclave.button('Export slide').click();
   expect((await new ExportPage(conclave).save('svg')).text).toMatch(

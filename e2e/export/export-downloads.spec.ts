@@ -137,7 +137,7 @@ test(
     await batch.open();
     await chooseOption(batch.runs, '100');
     await batch.run.click();
-    await expect(batch.dots).toHaveCount(2, { timeout: 60_000 });
+    await expect(batch.dots).toHaveCount(2);
     const chart = await downloadFile(batch.saveSvg);
     expect(chart.text).toMatch(
       />No working leader<.*>Raft<.*>Bully<.*>Each dot represents one of/s,
@@ -173,9 +173,7 @@ test(
     });
     for (const [index, kind] of EXPORT_KINDS.entries()) {
       await dialog.button(kind).click();
-      await expect(dialog.error).toHaveText(`Export failed: failure ${index + 1}`, {
-        timeout: 60_000,
-      });
+      await expect(dialog.error).toHaveText(`Export failed: failure ${index + 1}`);
       await expect(dialog.error).toBeInViewport();
     }
   },

@@ -23,9 +23,7 @@ test('prints the cluster, caption and link on one page', FULL, async ({ page }) 
   const { hash } = await conclave.waitForUrlPosition();
   const print = (when: 'before' | 'after') =>
     page.evaluate((name) => window.dispatchEvent(new Event(`${name}print`)), when);
-  await expect
-    .poll(async () => (await print('before'), printedLink.count()), { timeout: 40_000 })
-    .toBe(1);
+  await expect.poll(async () => (await print('before'), printedLink.count())).toBe(1);
   await page.emulateMedia({ media: 'print' });
   await expectTheme(page, 'light');
   await expect(conclave.nodes).toHaveCount(5);

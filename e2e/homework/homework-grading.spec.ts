@@ -111,9 +111,7 @@ test(
     await expect(grading.main).toContainText('120 students, with IDs');
     await grading.addFolder(inbox);
     const graded = sample.expected.filter(({ status }) => status === 'graded');
-    await expect(grading.main).toContainText(`${graded.length} students graded`, {
-      timeout: 60_000,
-    });
+    await expect(grading.main).toContainText(`${graded.length} students graded`);
 
     await grading.showDetails('Bob');
     await expect(grading.main).toContainText(/Bully.*Answered 999; the correct answer is \d+\./);
@@ -171,11 +169,11 @@ test('grades 120 programs like the CLI, and keeps a changed mark', FULL, async (
   await grading.openLesson(assignment);
   await grading.openRoster(roster);
   await grading.addFile('class.zip', zip);
-  await expect(grading.main).toContainText(/[1-9]\d*% graded/, { timeout: 30_000 });
+  await expect(grading.main).toContainText(/[1-9]\d*% graded/);
   await conclave.button('Cancel').click();
   await expect.poll(() => page.workers().length).toBe(0);
   await grading.grade.click();
-  await expect(grading.students).toHaveCount(120, { timeout: 60_000 });
+  await expect(grading.students).toHaveCount(120);
   const fromCli = await gradeWithCli(
     page,
     'test',
@@ -220,10 +218,11 @@ test('grades a group from a workbook, and saves a note with every key', FULL, as
   await grading.openLesson(await readFile('examples/assignment.json'));
   await grading.openRoster(Buffer.from(await writeXlsx({ sheets: [{ name: 'Class', rows }] })));
   await grading.addFile('class.zip', Buffer.from(zip));
-  await expect(grading.main.locator('tbody tr:nth-child(-n + 3)')).toHaveText(
-    [/Mo Ray.*does not load/, /Jo Ek.*does not load/, /Li Wei.*No submission/],
-    { timeout: 30_000 },
-  );
+  await expect(grading.main.locator('tbody tr:nth-child(-n + 3)')).toHaveText([
+    /Mo Ray.*does not load/,
+    /Jo Ek.*does not load/,
+    /Li Wei.*No submission/,
+  ]);
 
   const note = grading.main.getByLabel('Note');
   await grading.showDetails('Mo Ray');

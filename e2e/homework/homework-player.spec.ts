@@ -176,7 +176,7 @@ test(
     await lesson.next.click();
     await lesson.tickNodes('4', '5', '6');
     await check.click();
-    await expect(verdict).toContainText('Correct.', { timeout: 20_000 });
+    await expect(verdict).toContainText('Correct.');
     await lesson.finish.click();
     await expect(panel).toContainText('Correct on the first try: 2 of 3.');
   },

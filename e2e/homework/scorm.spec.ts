@@ -246,7 +246,7 @@ test(
     };
     expect(await lms.submit()).toBe('0');
     await lms.button('Run').click();
-    await expect(lms.button(/^(Play|Pause|Replay)$/)).toBeInViewport({ ratio: 1, timeout: 20_000 });
+    await expect(lms.button(/^(Play|Pause|Replay)$/)).toBeInViewport({ ratio: 1 });
     const solution = await readFile('examples/programs/bully.py', 'utf8');
     await type(solution);
     await lms.visitAgain();

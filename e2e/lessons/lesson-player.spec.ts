@@ -13,14 +13,11 @@ import { LessonPage } from '../support/lessonPageObject';
 import { LearnPage } from '../support/learnPageObject';
 import { openRun } from '../support/openRun';
 import { stopClock } from '../support/pageClock';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { BEFORE_NOTICE_EXPIRES, expect, FULL, test } from '../support/playwrightFixtures';
 import { PresentationPage } from '../support/presentationPageObject';
 import { PHONE, SMALL_PHONE, TOUCH_PHONE } from '../support/screens';
 import { SharePage } from '../support/sharePageObject';
 import { SuggestionsPage } from '../support/suggestionsPageObject';
-
-/** How long a scene may take to play, on a busy machine. */
-const PLAYBACK = { timeout: 30_000 };
 
 /** A high speed keeps the test short. */
 const show = { pace: 1000 };
@@ -123,7 +120,7 @@ test(
     await expect(panel).toContainText('Your answer: The side with two');
     await expect(panel).toContainText('Correct answer: The side with three');
     await expect(panel).toContainText('n5 got a majority.');
-    await expect(lesson.next).toBeFocused(PLAYBACK);
+    await expect(lesson.next).toBeFocused();
     const [end, event] = [await conclave.ms(), await lesson.readEventCounter()];
     for (const key of ['.', 'n', 'End', 'End']) await page.keyboard.press(key);
     expect(await conclave.ms(), 'nothing after the scene is shown').toBe(end);
@@ -135,7 +132,7 @@ test(
     for (const key of ['Shift+Digit1', 'Shift+Digit2', 'k']) await page.keyboard.press(key);
     await expect(panel).toContainText('Actions used: 1 of 1');
     // Playback resumes automatically after the action.
-    await expect(panel).toContainText('Done.', PLAYBACK);
+    await expect(panel).toContainText('Done.');
     await expect(panel).toContainText('For 500 ms there were two.');
     await expect(conclave.leaders).toHaveCount(2);
     await page.keyboard.press('Enter');
@@ -158,6 +155,10 @@ test.describe('with a fake clock', () => {
   test('a scene shows only the controls it needs, and waits while its caption is read', async ({
     page,
   }) => {
+    const prefetched: string[] = [];
+    page.on('request', (request) => {
+      if (request.url().includes('/ShareDialog-')) prefetched.push(request.url());
+    });
     await page.clock.install();
     const conclave = await openRun(page);
     const [lesson, screen] = [new LessonPage(conclave), new FirstScreen(conclave)];
@@ -190,6 +191,7 @@ test.describe('with a fake clock', () => {
     await expect(screen.play).toBeVisible();
     await screen.crashLeader.click();
     await expect(lesson.panel).toContainText('Done.');
+    expect(prefetched, 'an idle page would load every dialog').toEqual([]);
   });
 });
 
@@ -201,7 +203,7 @@ test('playback says so when it pauses at a highlight', FULL, async ({ page }) =>
   await conclave.expectPlaying(false);
   await getNoticeButton(conclave, 'Continue').click();
   await conclave.expectPlaying(true);
-  await expect(conclave.notices).not.toContainText('highlight');
+  await expect(conclave.notices).not.toContainText('highlight', BEFORE_NOTICE_EXPIRES);
 });
 
 test('offers to continue an unfinished built-in lesson', FULL, async ({ page }) => {
@@ -243,7 +245,7 @@ test(
     await lesson.panel.getByRole('group', { name: 'Actions' }).getByText('Crash').click();
     await expect(page.getByRole('menuitem', { name: 'n2' })).toBeVisible();
     await page.locator('[data-node=n2] > .node-disc').click({ force: true });
-    await expect(lesson.panel).toContainText('Done.', PLAYBACK);
+    await expect(lesson.panel).toContainText('Done.');
     await expect(lesson.nameField).toHaveCount(0);
     await lesson.submit.click();
     await expect(lesson.nameField).toBeVisible();
@@ -261,10 +263,7 @@ test(
     await expect(lesson.panel).toContainText('Hint 1 of 3');
     await expect(lesson.panel).not.toContainText('Hint 2');
     await lesson.chooseTaskAction('Crash', 'n4');
-    await expect(lesson.verdict).toContainText(
-      /Not solved\. n7 .* the leader \d+ ms after/,
-      PLAYBACK,
-    );
+    await expect(lesson.verdict).toContainText(/Not solved\. n7 .* the leader \d+ ms after/);
     await expect(lesson.retry).toBeFocused();
     await page.keyboard.press('Enter');
     await expect(lesson.panel).toContainText('Actions used: 0 of 1');
@@ -272,7 +271,7 @@ test(
     await expect(lesson.panel.getByText('Hint 2 of 3')).toBeInViewport();
     await expect(lesson.option(/^Crash$/).last()).toBeInViewport({ ratio: 1 });
     await lesson.chooseTaskAction('Crash', 'n3');
-    await expect(lesson.verdict).toContainText('Done.', PLAYBACK);
+    await expect(lesson.verdict).toContainText('Done.');
   },
 );
 
@@ -287,7 +286,7 @@ test(
     await lesson.conclave.expectCrashed('n4');
     await expect(lesson.panel).not.toContainText('Not solved.');
     await page.keyboard.press('PageDown');
-    await expect(lesson.panel).toContainText('Not solved.', PLAYBACK);
+    await expect(lesson.panel).toContainText('Not solved.');
   },
 );
 
@@ -297,7 +296,7 @@ test('the What if? dialog opens the lesson on its switches', FULL, async ({ page
   await lesson.goToScene('Vote once per term');
   await expect(lesson.bugBanner).toContainText('What if a follower can vote twice');
   await lesson.option(/Two$/).click();
-  await expect(lesson.panel).toContainText('n2 voted for both', PLAYBACK);
+  await expect(lesson.panel).toContainText('n2 voted for both');
 });
 
 test(

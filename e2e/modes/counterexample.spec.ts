@@ -25,7 +25,7 @@ test('steps through a counterexample, with the bug and with the correct rule', a
   await page.setViewportSize({ width: 1366, height: 768 });
   await conclave.open(await createShareLink(VOTES_TWICE));
   // A link without a position plays, and stops at the violation.
-  await expect(currentStep).toContainText(/^Violation .* were both elected/, { timeout: 30_000 });
+  await expect(currentStep).toContainText(/^Violation .* were both elected/);
   const total = await explanation.steps.getByRole('listitem').count();
   await expect(position).toHaveText(`Step ${total} of ${total}`);
   await expect(explanation.markers).toHaveCount(total - 1);
@@ -124,7 +124,7 @@ test(
     await conclave.open(await createShareLink(RAFT));
     await whatIf.findCounterexample('What if a follower can vote twice in one term?');
     const heading = explanation.heading(/were both elected leader in term/);
-    await expect(heading).toBeVisible({ timeout: 60_000 });
+    await expect(heading).toBeVisible();
     await expect(explanation.currentStep).toContainText(
       'With the correct rule: A server votes once',
     );
@@ -174,7 +174,7 @@ test(
     await conclave.open(await createShareLink({ ...RAFT, algorithm: 'bully' }));
     await search.openFromChecks();
     await search.start(/^Two coordinators never coexist/, ['Network partition']);
-    await expect(explanation.text).toContainText('Expected violation', { timeout: 60_000 });
+    await expect(explanation.text).toContainText('Expected violation');
     await expect(explanation.markers.first()).toBeVisible();
 
     await explanation.backToChecks.click();

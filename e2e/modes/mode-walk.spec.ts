@@ -112,7 +112,7 @@ async function expectOnlyOpenRun(tab: Tab): Promise<void> {
     expect(await modes.readTimeAxis()).not.toContain('min');
     expect(run?.untilMs).not.toBe(SCENE_END_MS);
     if (run !== null) expect(new URL(page.url()).search).toBe('');
-  }).toPass({ timeout: 20_000 });
+  }).toPass();
 }
 
 async function expectNoLeftovers({ modes, conclave }: Tab, keepsSteps: boolean): Promise<void> {
@@ -131,7 +131,7 @@ async function expectStoredWork({ modes, work }: Tab): Promise<void> {
     if (work.lessonScene === 0) return;
     const progress = expect.objectContaining({ id: `file ${LESSON.title}`, at: work.lessonScene });
     expect(JSON.parse(storage['conclave.lessons'] ?? '[]')).toContainEqual(progress);
-  }).toPass({ timeout: 20_000 });
+  }).toPass();
 }
 
 const readLastRun = async ({ modes }: Tab): Promise<string> =>

@@ -252,9 +252,7 @@ export const STEPS: { readonly [name: string]: Step } = {
     run: async (tab, id) => {
       await addNoteToProgram(tab, id);
       await tab.page.keyboard.press('ControlOrMeta+Enter');
-      await expect
-        .poll(async () => (await tab.readRun())?.program, { timeout: 30_000 })
-        .toContain(`note-${id}.`);
+      await expect.poll(async () => (await tab.readRun())?.program).toContain(`note-${id}.`);
       expect(await tab.readRun()).not.toHaveProperty('bug');
       expect(await tab.readRun()).not.toHaveProperty('untilMs');
       return 'program';
@@ -269,9 +267,7 @@ export const STEPS: { readonly [name: string]: Step } = {
       // An unchanged starter runs by itself, once the sandbox has loaded.
       const stored = Object.values(await tab.modes.readStorage());
       if (!stored.some((one) => one.includes('"assignment":"bully"') && one.includes('note-')))
-        await expect(editor.panel).toContainText('The cluster is running this code.', {
-          timeout: 30_000,
-        });
+        await expect(editor.panel).toContainText('The cluster is running this code.');
       await tab.waitForUrlWrites();
       expect(new URL(tab.page.url()).hash).toBe('#assignment=bully');
       return 'program';

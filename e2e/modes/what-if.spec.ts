@@ -34,7 +34,7 @@ test(
     );
 
     await conclave.openPanel('Checks');
-    await expect(whatIf.firstCheck).toContainText('R1', { timeout: 60_000 });
+    await expect(whatIf.firstCheck).toContainText('R1');
     await expect(conclave.details).toContainText('This comes from the bug that is switched on.');
     await (await new StepCard(conclave).open()).allRules.click();
     await expect(whatIf.removedLines.first()).toContainText('count the first reply');

@@ -35,7 +35,7 @@ test('the first frame shows a playing cluster, which replaces a crashed leader',
     const old = await conclave.leader();
     await screen.crashLeader.click();
     await conclave.expectCrashed(old);
-    await expect(conclave.leaders).toHaveCount(1, { timeout: 20_000 });
+    await expect(conclave.leaders).toHaveCount(1);
     expect(await conclave.leader()).not.toBe(old);
     await expect(new SuggestionsPage(conclave).seeWhy).toBeVisible();
   });

@@ -157,7 +157,7 @@ test(
       await clearFocus(page);
       await page.keyboard.press('PageDown');
       await expect(lesson.title).not.toHaveText('Concurrent initiators', { timeout: 1000 });
-    }).toPass({ timeout: 20_000 });
+    }).toPass();
     await lesson.sceneList.click();
     await expect(page.getByRole('menu').getByRole('group')).toHaveCount(3);
     await page.getByRole('menuitemradio', { name: 'Electing a coordinator' }).click();

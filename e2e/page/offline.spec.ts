@@ -12,7 +12,6 @@ import { LessonPage } from '../support/lessonPageObject';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 import { getNoticeButton } from '../support/firstScreenPageObject';
 import {
-  CACHING_TIMEOUT_MS,
   deployNewVersion,
   getSiteUrl,
   NEW_SCENARIO,
@@ -73,9 +72,7 @@ test(
     await second.goto(`${getSiteUrl(site)}#scenario=${NEW_SCENARIO}`);
     await expect(conclave.nodes.first()).toBeVisible();
     expect(await isNew(second)).toBe(true);
-    await expect(old.notices).toContainText('A new version of Conclave is available', {
-      timeout: CACHING_TIMEOUT_MS,
-    });
+    await expect(old.notices).toContainText('A new version of Conclave is available');
     await waitForNewWorker(second);
     expect(await second.evaluate(() => caches.keys())).not.toContain(choice);
     expect(await askAsOldPage(page, 'isThereNewer')).toBe('newer');
@@ -132,9 +129,7 @@ for (const status of [301, 404]) {
       writeFileSync(join(site.folder, 'moved.html'), 'New home');
       site.override(ALL_BUT_NEW_HOME, status, isRedirect ? '/moved.html' : undefined);
       await page.reload();
-      await expect(conclave.notices).toContainText('This is an offline copy', {
-        timeout: CACHING_TIMEOUT_MS,
-      });
+      await expect(conclave.notices).toContainText('This is an offline copy');
       expect(await countCaches(page)).toBe(0);
       await getNoticeButton(conclave, 'Reload').click();
       await expect(page.locator('body')).toHaveText(isRedirect ? 'New home' : `Status ${status}`);
@@ -222,9 +217,7 @@ test(
       await editor.run(
         `from conclave import Node\nclass A(Node):\n  def on_start(self, saved): self.leader = ${id}`,
       );
-      await expect(editor.panel).toContainText('The cluster is running this code.', {
-        timeout: 30_000,
-      });
+      await expect(editor.panel).toContainText('The cluster is running this code.');
       await conclave.play();
       await conclave.expectLeader(`n${id}`);
     };
@@ -243,15 +236,14 @@ test(
   FULL,
   async ({ page, context, site }) => {
     const editor = new ProgramEditorPage(page);
-    const slow = { timeout: CACHING_TIMEOUT_MS };
     await page.goto(`${getSiteUrl(site)}#assignment=ring`);
-    await expect(editor.panel).toContainText('The cluster is running this code.', slow);
-    await expect.poll(() => findCached(page), slow).toMatch(/^(?=.*\.bin)(?=.*CodePage)/);
+    await expect(editor.panel).toContainText('The cluster is running this code.');
+    await expect.poll(() => findCached(page)).toMatch(/^(?=.*\.bin)(?=.*CodePage)/);
     await site.close();
     await (await context.newCDPSession(page)).send('Network.clearBrowserCache');
     await page.reload();
     await editor.runTests.click();
-    await expect(editor.testSummary).toHaveText(/^\d of 7 tests passed$/, slow);
+    await expect(editor.testSummary).toHaveText(/^\d of 7 tests passed$/);
   },
 );
 
@@ -276,7 +268,7 @@ test.describe(() => {
 
       await context.setOffline(false);
       await conclave.button('Try again').click();
-      await expect(editor.code).toBeVisible({ timeout: CACHING_TIMEOUT_MS });
+      await expect(editor.code).toBeVisible();
       await site.close();
       await editor.chooseLanguage('Python');
       await editor.code.press('ControlOrMeta+Enter');

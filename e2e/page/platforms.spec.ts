@@ -13,8 +13,6 @@ test.use({
   tolerated: [/^request left: http:\/\/127\.0\.0\.1/],
 });
 
-const SLOW = { timeout: 40_000 };
-
 const HOMEWORK = {
   v: 1,
   title: 'Week 2',
@@ -75,7 +73,7 @@ test(
         context.waitForEvent('page'),
         frame.getByRole('link', { name: 'Open in a new tab' }).press('Enter'),
       ]);
-      await expect(tab.getByText(promise)).toBeVisible(SLOW);
+      await expect(tab.getByText(promise)).toBeVisible();
       await expect(tab).toHaveURL(url);
       await expect(tab.getByText('Open in a new tab')).toBeHidden();
       await tab.close();

@@ -1,7 +1,6 @@
 /** A page that needs a file of a build that the host has replaced, or cannot read a link, loads the new build, and keeps the user's work. */
 import type { Page } from 'playwright/test';
 import {
-  CACHING_TIMEOUT_MS,
   deployNewVersion,
   getSiteUrl,
   NEW_SCENARIO,
@@ -21,10 +20,8 @@ test.use({
 });
 test.beforeEach(() => test.slow());
 
-const SLOW = { timeout: CACHING_TIMEOUT_MS };
-
 const expectNewVersion = (page: Page): Promise<void> =>
-  expect(page.locator('script[type=module]')).toHaveAttribute('src', /-new\.js$/, SLOW);
+  expect(page.locator('script[type=module]')).toHaveAttribute('src', /-new\.js$/);
 
 test(
   'a cached page updates when it needs the editor, and keeps the run',
@@ -38,7 +35,7 @@ test(
     deployNewVersion(site);
     await page.goto(`${getSiteUrl(site)}#assignment=bully`);
     await expectNewVersion(page);
-    await expect(new ProgramEditorPage(page).assignmentMenu).toContainText('Bully', SLOW);
+    await expect(new ProgramEditorPage(page).assignmentMenu).toContainText('Bully');
     await conclave.goToPage('Simulate');
     await conclave.expectCrashed(leader);
   },
@@ -53,12 +50,12 @@ test(
     site.override(/^\/assets\/(?!.*-new\.)/, 200);
     await page.goto(`${getSiteUrl(site)}#code`);
     await expectNewVersion(page);
-    await expect(new ProgramEditorPage(page).code).toBeVisible(SLOW);
+    await expect(new ProgramEditorPage(page).code).toBeVisible();
     await waitForNewWorker(page);
     site.override(/^/, 503);
     await page.reload();
     await expectNewVersion(page);
-    await expect(new ProgramEditorPage(page).code).toBeVisible(SLOW);
+    await expect(new ProgramEditorPage(page).code).toBeVisible();
   },
 );
 
@@ -79,10 +76,10 @@ test(
     await page.goto('about:blank');
     await page.goto(`${getSiteUrl(site)}#code`);
     await expectNewVersion(page);
-    await expect(editor.code).toHaveText('// My notes', SLOW);
+    await expect(editor.code).toHaveText('// My notes');
     // No tab needs the old version any longer.
     await expect
-      .poll(() => page.evaluate(() => caches.keys()), SLOW)
+      .poll(() => page.evaluate(() => caches.keys()))
       .toEqual([expect.stringMatching(/ new$/)]);
   },
 );
@@ -95,11 +92,11 @@ test(
     await editor.preferJavaScript();
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(`http://127.0.0.1:${site.port}/#assignment=bully`);
-    await expect(editor.panel).toContainText('The cluster is running this code.', SLOW);
+    await expect(editor.panel).toContainText('The cluster is running this code.');
     await editor.replaceCode('// My notes');
     deployNewVersion(site);
     await editor.runTests.click();
     await expectNewVersion(page);
-    await expect(editor.code).toHaveText('// My notes', SLOW);
+    await expect(editor.code).toHaveText('// My notes');
   },
 );

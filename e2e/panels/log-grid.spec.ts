@@ -81,7 +81,7 @@ test('sends a write to the chosen leader, and plays to its commit', FULL, async 
   await conclave.button('Send a write').click();
   await expect(page.getByRole('menuitem')).toHaveCount(2);
   await page.getByRole('menuitem').first().click();
-  await expect(conclave.caption).toContainText('can now answer the client', { timeout: 30_000 });
+  await expect(conclave.caption).toContainText('can now answer the client');
   await conclave.pause();
   await expect(page.getByRole('table', { name: 'Writes' })).toContainText(/x=1n\d4 of 5OK/);
 });

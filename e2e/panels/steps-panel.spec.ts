@@ -115,7 +115,7 @@ test(
     await expect(async () => {
       await page.keyboard.press('End');
       expect(await conclave.ms()).toBe(25_000);
-    }).toPass({ timeout: 15_000 });
+    }).toPass();
     await expect(steps.list, 'the first rows take the focus').toBeFocused();
     const firstRow = steps.list.locator('[data-row]').filter({ hasText: /\bstarts?\b(?! an)/ });
     await expect(steps.currentRow).toBeInViewport();
@@ -124,7 +124,7 @@ test(
     await expect(async () => {
       await page.mouse.wheel(0, -2000);
       await expect(firstRow.first()).toBeInViewport({ timeout: 200 });
-    }).toPass({ intervals: [50], timeout: 30_000 });
+    }).toPass({ intervals: [50] });
     expect(await conclave.ms(), 'scrolling does not seek').toBe(25_000);
     await steps.goToCurrent.click();
     await expect(steps.currentRow).toBeInViewport();

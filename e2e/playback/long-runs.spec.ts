@@ -63,7 +63,7 @@ test('simulates, searches and seeks through one hour of five nodes', FULL, async
     const searching = page.getByRole('status').filter({ hasText: 'Searching' });
     await steps.search.fill('crash n4');
     await expect(searching).toBeVisible();
-    await expect(searching).toHaveCount(0, { timeout: 60_000 });
+    await expect(searching).toHaveCount(0);
     const searchedMs = Date.now() - fromMs;
     expect(await steps.rows.count()).toBeGreaterThan(10);
     await expect(steps.rows.filter({ hasNotText: /n4 crashes/ })).toHaveCount(0);

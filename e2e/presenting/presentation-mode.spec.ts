@@ -9,7 +9,7 @@ import { getBox, getGap, waitForPaint } from '../support/geometry';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
 import { openRaftRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { BEFORE_NOTICE_EXPIRES, expect, FULL, test } from '../support/playwrightFixtures';
 import { toFrame } from '../support/runMomentShareLinks';
 import { PresentationPage } from '../support/presentationPageObject';
 import { DESKTOP, formatScreen, FULL_HD, PHONE } from '../support/screens';
@@ -149,7 +149,7 @@ test('the cluster, the caption and the bar each have their own space', FULL, asy
   await presentation.enter();
   await expect(text, 'the description').toContainText('n1 checks that it is the leader');
   await expect(text).toHaveCSS('font-size', /^28(\.0\d*)?px$/);
-  await expect(page.locator('.notice:visible')).toHaveCount(0);
+  await expect(page.locator('.notice:visible')).toHaveCount(0, BEFORE_NOTICE_EXPIRES);
   const [stage, caption] = [await getBox(conclave.stage), await getBox(text)];
   expect(stage.height).toBeGreaterThan(0.75 * 768);
   expect(stage.y + stage.height).toBeLessThanOrEqual(caption.y);

@@ -33,7 +33,7 @@ test(
 
     await editor.replaceCode(createRing('state.leader = id;'));
     await editor.runTests.click();
-    await expect(summary).toHaveText(/^[0-6] of 7 tests passed$/, { timeout: 30_000 });
+    await expect(summary).toHaveText(/^[0-6] of 7 tests passed$/);
     const failed = editor.failedTest('Three nodes');
     await editor.showFailedRun('Three nodes');
     await expect(failed).toContainText('before it could have heard from');
@@ -49,7 +49,7 @@ test(
 
     await editor.replaceCode(createRing('state.missing.field;'));
     await editor.runTests.click();
-    await expect(summary).toHaveText(/^[0-6] of 7 tests passed$/, { timeout: 30_000 });
+    await expect(summary).toHaveText(/^[0-6] of 7 tests passed$/);
     await editor.showFailedRun('Three nodes');
     await expect(editor.error).toContainText('Line 7');
     await expect(editor.solutions).toHaveCount(0);
@@ -57,7 +57,7 @@ test(
     await editor.replaceCode(createRing(''));
     await expect(summary).toContainText('outdated');
     await editor.runTestsByKeyboard();
-    await expect(summary).toContainText(/All \d+ tests passed$/, { timeout: 30_000 });
+    await expect(summary).toContainText(/All \d+ tests passed$/);
     await expect(editor.error).toBeHidden();
     await conclave.expectLeader('24');
     await expect(editor.solutions).toHaveText(['Example: Chang-Roberts']);
@@ -98,9 +98,7 @@ test(
     await editor.openAssignment('ring');
     await editor.replaceCode(createRing('state.leader = id;') + '\n// More'.repeat(30));
     await editor.runTestsByKeyboard();
-    await expect(editor.runPane.getByRole('tab', { name: 'Failed run' })).toBeVisible({
-      timeout: 30_000,
-    });
+    await expect(editor.runPane.getByRole('tab', { name: 'Failed run' })).toBeVisible();
     await expect(editor.failedTest('Three nodes')).toContainText('Expected');
     expect(await editor.countVisibleLines()).toBeGreaterThanOrEqual(30);
     for (const part of [editor.testSummary, conclave.stage])
@@ -163,9 +161,7 @@ test('the echo election passes on a graph, and keeps its results', FULL, async (
   await editor.openAssignment('echo-election');
   await editor.replaceCode(ECHO);
   await editor.runTestsByKeyboard();
-  await expect(editor.testSummary).toContainText(/All \d+ tests passed$/, {
-    timeout: 60_000,
-  });
+  await expect(editor.testSummary).toContainText(/All \d+ tests passed$/);
   await new ConclavePage(page).expectLeader('17');
 
   await page.reload();
@@ -229,7 +225,7 @@ test('a lab reopens with an unfinished file that was tested in it', FULL, async 
   await editor.openProgramFile('mine.js', Buffer.from(source));
   await expect(editor.code).toContainText('unfinished');
   await editor.runTests.click();
-  await expect(editor.testSummary).toHaveText(/^[1-6] of 7 tests passed$/, { timeout: 30_000 });
+  await expect(editor.testSummary).toHaveText(/^[1-6] of 7 tests passed$/);
   await conclave.goToPage('Learn');
   await page.goto('./#assignment=ring');
   await page.reload();
@@ -258,9 +254,9 @@ test.describe(() => {
       await share.open();
       const outdated = await share.link.inputValue();
       release();
-      await expect(share.link).not.toHaveValue(outdated, { timeout: 30_000 });
+      await expect(share.link).not.toHaveValue(outdated);
       await page.keyboard.press('Escape');
-      await expect(editor.testSummary).toContainText(/All \d+ tests passed$/, { timeout: 30_000 });
+      await expect(editor.testSummary).toContainText(/All \d+ tests passed$/);
       await conclave.expectLeader('24');
     },
   );
@@ -278,7 +274,7 @@ test('the address bar names the lab, and never has its code', FULL, async ({ pag
   await editor.openAssignment('ring');
   await editor.replaceCode(createRing('state.leader = id;'));
   await editor.runTests.click();
-  await expect(editor.testSummary).toHaveText(/^[0-6] of 7 tests passed$/, { timeout: 30_000 });
+  await expect(editor.testSummary).toHaveText(/^[0-6] of 7 tests passed$/);
   await editor.run(createRing('/* solved */'));
   await conclave.expectLeader('24');
   await expectUrl('#assignment=ring', true);

@@ -150,7 +150,7 @@ test('each bad program gives a clear error, and its text stays', FULL, async ({ 
   ];
   for (const [source, message] of cases) {
     await editor.run(source);
-    await expect(editor.error).toHaveText(message, { timeout: 30_000 });
+    await expect(editor.error).toHaveText(message);
     await editor.expectSource(source);
   }
 
@@ -163,7 +163,7 @@ test('each bad program gives a clear error, and its text stays', FULL, async ({ 
   await editor.run(createProgram(`state.leader = 2; if (node.random(1, 50) === 7) ${HANG}`));
   await conclave.expectLeader('n2');
   await editor.runManyTimes();
-  await expect(conclave.dialog).toContainText('more than 5 seconds', { timeout: 30_000 });
+  await expect(conclave.dialog).toContainText('more than 5 seconds');
 });
 
 test(
@@ -184,9 +184,7 @@ test(
     await expect(editor.warnings).toHaveText([/Line 5: Assigning to state/]);
 
     await editor.run(source);
-    await expect(editor.warnings).toHaveText([/Line 4: state.votes is an array/, /Line 5/], {
-      timeout: 30_000,
-    });
+    await expect(editor.warnings).toHaveText([/Line 4: state.votes is an array/, /Line 5/]);
     await conclave.expectLeader('n2');
     await expect(editor.warningLines).toHaveText(lines.slice(1));
 

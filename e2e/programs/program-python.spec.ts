@@ -52,9 +52,7 @@ test('an assignment is solved in Python, and its link replays', FULL, async ({ p
   const link = await share.link.inputValue();
   await conclave.closeDialog();
   await editor.runTests.click();
-  await expect(editor.testSummary).toContainText('All 7 tests passed', {
-    timeout: 60_000,
-  });
+  await expect(editor.testSummary).toContainText('All 7 tests passed');
   expect(
     downloads.filter((url) => url.endsWith('.bin')),
     'workers share it',
@@ -96,9 +94,7 @@ test.describe(() => {
       const editor = new ProgramEditorPage(page);
       const progress = page.getByRole('progressbar', { name: 'Downloading Python' });
       const expectRunning = (): Promise<void> =>
-        expect(editor.panel).toContainText('The cluster is running this code.', {
-          timeout: 30_000,
-        });
+        expect(editor.panel).toContainText('The cluster is running this code.');
       await page.route(/\.bin$/, (route) => route.abort());
       await page.goto('./#assignment=ring');
       await expect(editor.error).toContainText('Python could not be downloaded');

@@ -10,7 +10,7 @@ import { openRun } from '../support/openRun';
 import { closeNotices } from '../support/openRunInPlace';
 import { OverviewPanel } from '../support/panelPageObjects';
 import { pickBySeed } from '../support/pickBySeed';
-import { FULL, expect, test } from '../support/playwrightFixtures';
+import { BEFORE_NOTICE_EXPIRES, FULL, expect, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { RunSetup } from '../support/settingsPageObject';
 
@@ -132,7 +132,7 @@ test('a scenario shows its description and its hints', FULL, async ({ page }) =>
   const conclave = await openRun(page, link);
   const library = new Library(conclave);
   await expect(conclave.about).toContainText('Three nodes, one leader.');
-  await expect(conclave.notices).not.toContainText('Three nodes');
+  await expect(conclave.notices).not.toContainText('Three nodes', BEFORE_NOTICE_EXPIRES);
   await conclave.about.getByRole('button', { name: 'More' }).click();
   await expect(conclave.about).toContainText('Look who asks first.');
   await conclave.about.getByRole('button', { name: 'Less' }).click();
@@ -144,7 +144,7 @@ test('a scenario shows its description and its hints', FULL, async ({ page }) =>
   await conclave.expectPlaying(false);
   await expect(conclave.notices).toContainText('Look who asks first.');
   await conclave.notices.getByRole('button', { name: 'Close' }).last().click();
-  await expect(conclave.notices).not.toContainText('Look who asks first.');
+  await expect(conclave.notices).not.toContainText('Look who asks first.', BEFORE_NOTICE_EXPIRES);
   await library.goToHint(1);
   await expect(conclave.notices.getByText('Look who asks first.')).toHaveCount(1);
 });

@@ -6,7 +6,7 @@ import { ErrorPage } from '../support/errorPageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
 import { openRaftRun, openRun } from '../support/openRun';
 import { setUrlFragment } from '../support/openRunInPlace';
-import { expect, FULL, test } from '../support/playwrightFixtures';
+import { BEFORE_NOTICE_EXPIRES, expect, FULL, test } from '../support/playwrightFixtures';
 import { createShareLink } from '../support/runMomentShareLinks';
 import { SharePage } from '../support/sharePageObject';
 
@@ -67,7 +67,7 @@ test(
     await page.keyboard.press('Escape');
     await share.openFile({ ...saved, nodes: 5 });
     await expect(conclave.nodes).toHaveCount(5);
-    await expect(conclave.notices).not.toContainText('may differ');
+    await expect(conclave.notices).not.toContainText('may differ', BEFORE_NOTICE_EXPIRES);
 
     await page.goto(`embed.html${link}`);
     await expect(new EmbedPage(page).versionWarning).toBeInViewport();
@@ -97,7 +97,7 @@ test('a run too large for a share link survives a reload and Back', FULL, async 
   await expect(page).toHaveURL(/#kept=/);
   await expect(conclave.notices).toContainText('too large for a share link');
 
-  await expect(conclave.leaders).toHaveCount(1, { timeout: 30_000 });
+  await expect(conclave.leaders).toHaveCount(1);
   const leader = await conclave.leader();
   await page.keyboard.press('c');
   await conclave.expectCrashed(leader);

@@ -65,7 +65,7 @@ test('a copied link and a reload open at the same event with the same hash', asy
     await conclave.play();
     await conclave.expectPlaying(true);
     // Go far enough that the position from before playback cannot pass.
-    await expect.poll(() => conclave.ms(), { timeout: 30_000 }).toBeGreaterThan(ms + 60);
+    await expect.poll(() => conclave.ms()).toBeGreaterThan(ms + 60);
     const before = await conclave.ms();
     await page.reload();
     await conclave.expectPlaying(false);

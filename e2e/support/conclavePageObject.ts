@@ -236,15 +236,12 @@ export class ConclavePage {
    */
   async expectLeader(id: string): Promise<void> {
     await expect
-      .poll(
-        async () => {
-          const names = await this.leaders.evaluateAll((all) =>
-            all.map((node) => node.getAttribute('aria-label') ?? ''),
-          );
-          return names.map((name) => parseNodeIdFromAriaLabel(name)).join(' ');
-        },
-        { timeout: 30_000 },
-      )
+      .poll(async () => {
+        const names = await this.leaders.evaluateAll((all) =>
+          all.map((node) => node.getAttribute('aria-label') ?? ''),
+        );
+        return names.map((name) => parseNodeIdFromAriaLabel(name)).join(' ');
+      })
       .toBe(id);
   }
 
@@ -316,9 +313,7 @@ export class ConclavePage {
   /** Waits until the URL refers to the event shown on the page, and returns that position. */
   async waitForUrlPosition(): Promise<{ readonly event: number; readonly hash: string }> {
     await expect
-      .poll(async () => this.getLinkInUrl()?.at?.event === (await this.event()), {
-        timeout: 10_000,
-      })
+      .poll(async () => this.getLinkInUrl()?.at?.event === (await this.event()))
       .toBe(true);
     const position = this.getLinkInUrl()?.at;
     if (position === undefined) throw new Error('the URL lost its position');

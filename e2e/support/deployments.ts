@@ -9,9 +9,6 @@ import type { TestSite } from './testServers';
 /** Uses a subdomain, because the page does not cache itself on plain localhost. */
 export const getSiteUrl = ({ port }: TestSite): string => `http://site.localhost:${port}/`;
 
-/** Caching starts once the page is idle and fetches every file, which is slow on a busy machine. */
-export const CACHING_TIMEOUT_MS = 40_000;
-
 /** Opens the page and waits until the service worker has cached it. */
 export async function visit(page: Page, site: TestSite, query = ''): Promise<ConclavePage> {
   const conclave = new ConclavePage(page);
@@ -20,9 +17,7 @@ export async function visit(page: Page, site: TestSite, query = ''): Promise<Con
   await page.goto(getSiteUrl(site) + query);
   await expect(conclave.nodes.first()).toBeVisible();
   await expect
-    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state), {
-      timeout: CACHING_TIMEOUT_MS,
-    })
+    .poll(() => page.evaluate(() => navigator.serviceWorker.controller?.state))
     .toBe('activated');
   return conclave;
 }
@@ -68,13 +63,12 @@ const isWorkerWaiting = (page: Page): Promise<boolean> =>
  * load instead, which then never finishes.
  */
 export async function waitForNewWorker(page: Page): Promise<void> {
-  const slow = { timeout: CACHING_TIMEOUT_MS };
-  await expect.poll(() => isNewVersionCached(page), slow).toBe(true);
+  await expect.poll(() => isNewVersionCached(page)).toBe(true);
   const session = await page.context().newCDPSession(page);
   await session.send('ServiceWorker.enable');
   await expect(async () => {
     if (await isWorkerWaiting(page)) await session.send('ServiceWorker.stopAllWorkers');
     expect(await isWorkerWaiting(page)).toBe(false);
-  }).toPass(slow);
+  }).toPass();
   await session.detach();
 }

@@ -9,7 +9,9 @@ export interface DownloadedFile {
 }
 
 export async function downloadFile(button: Locator): Promise<DownloadedFile> {
-  const [download] = await Promise.all([button.page().waitForEvent('download'), button.click()]);
+  // A video takes longer than an action may.
+  const started = button.page().waitForEvent('download', { timeout: 0 });
+  const [download] = await Promise.all([started, button.click()]);
   const bytes = await readFile(await download.path());
   return { name: download.suggestedFilename(), bytes, text: bytes.toString() };
 }

@@ -216,7 +216,7 @@ export const GRID_TOURS: Readonly<Record<string, Tour>> = {
     await show('run');
     await editor.runTestsByKeyboard();
     const failedRun = editor.runPane.getByRole('tab', { name: 'Failed run' });
-    await expect(failedRun).toBeVisible({ timeout: 30_000 });
+    await expect(failedRun).toBeVisible();
     await show('tests');
     await resize(page, PHONE);
     await editor.showPane('Cluster');

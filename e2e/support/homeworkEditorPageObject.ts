@@ -100,7 +100,7 @@ export class HomeworkEditorPage {
     await this.button('Print').click();
     await expect(dialog.getByRole('textbox')).toBeFocused();
     await page.keyboard.type(String(count));
-    await expect(dialog.getByRole('status')).toContainText(String(count), { timeout: 30_000 });
+    await expect(dialog.getByRole('status')).toContainText(String(count));
     await expect(dialog).toContainText(text);
     await dialog.getByRole('button', { name: 'Print', exact: true }).click();
   }

@@ -18,6 +18,9 @@ export const expect = Object.assign(slowly.configure({}), {
     })) satisfies typeof slowly.poll as typeof slowly.poll,
 });
 
+/** For an assertion that a notice is gone. It closes by itself after 12 s, so a longer wait would always succeed. */
+export const BEFORE_NOTICE_EXPIRES = { timeout: 10_000 };
+
 /** Tags a test that `npm run test:full` runs instead of `npm test`. */
 export const FULL = { tag: '@full' };
 
@@ -131,10 +134,14 @@ async function newContext(
   const one: SharedContext = { context, keeper, errors: [] };
   await watchForErrors(context, new URL(baseURL).origin, (error) => one.errors.push(error));
   if (speedFactor !== 1) await context.addInitScript(speedUpClock, speedFactor);
-  if (!runsIdleCallbacks)
-    await context.addInitScript(() => void (window.requestIdleCallback = () => 0));
+  if (!runsIdleCallbacks) await context.addInitScript(disableIdleCallbacks);
   if (isShared) refuseLastingChanges(context);
   return one;
+}
+
+/** A fake clock assigns its own function, with which the page would prefetch every chunk while the test waits for one. */
+function disableIdleCallbacks(): void {
+  Object.defineProperty(window, 'requestIdleCallback', { get: () => () => 0, set: () => {} });
 }
 
 /** Such a change would reach the next test of this worker. After a stopped clock, its page would never draw. */

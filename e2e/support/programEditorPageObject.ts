@@ -77,9 +77,7 @@ export class ProgramEditorPage {
   async openAssignment(id: string, language: Language = 'JavaScript'): Promise<void> {
     if (language === 'JavaScript') await this.preferJavaScript();
     await this.page.goto(`./#assignment=${id}`);
-    await expect(this.panel).toContainText('The cluster is running this code.', {
-      timeout: 30_000,
-    });
+    await expect(this.panel).toContainText('The cluster is running this code.');
   }
 
   language(name: Language): Locator {

@@ -103,7 +103,7 @@ export class ScormLms {
   /** Returns the score that the LMS has received. */
   async submit(): Promise<string> {
     await this.button('Submit').click();
-    await this.button('Submit now').click({ timeout: 60_000 });
+    await this.button('Submit now').click();
     await expect(this.dialog).toContainText('Submitted.');
     await this.button('Close').click();
     return this.cmi.core.score.raw;

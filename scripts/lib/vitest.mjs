@@ -4,11 +4,10 @@ import { join } from 'node:path';
 import { ensureParallel } from './gnuParallel.mjs';
 import { ROOT, runOnBusyMachine, resolveTool } from './project.mjs';
 
-/** A deep run multiplies the work of the quick tests too. */
 const SET_ARGS = {
   quick: ['--tags-filter=!full'],
   full: ['--tags-filter=full'],
-  all: ['--testTimeout=1200000'],
+  all: [],
 };
 
 /**

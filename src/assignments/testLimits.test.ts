@@ -29,4 +29,4 @@ it('stops a program at its work budget, and skips the remaining tests', async ()
       runs: 0,
       actual: expect.stringMatching(/^Not run/),
     });
-}, 60_000);
+});

@@ -20,7 +20,7 @@ enableScenarioHighlights(findHighlightEvent);
 /** Only Paxos's duel has more: it repeats the same twelve steps for ten seconds. */
 const MAX_STEPS = 150;
 
-it('a comment keeps its step, and gives it a row', { timeout: 300_000 }, async () => {
+it('a comment keeps its step, and gives it a row', async () => {
   let count = 0;
   for (const entry of await loadScenarioLibrary()) {
     const loaded = entry.load();

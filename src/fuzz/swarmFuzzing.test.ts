@@ -31,7 +31,7 @@ async function requireAlgorithm(id: string): Promise<Algorithm> {
 }
 
 describe.each(algorithmRegistry.map(({ id }) => id))('fuzzing %s', (id) => {
-  it(`satisfies every property in ${RUNS} random trials`, { timeout: 120_000 }, async () => {
+  it(`satisfies every property in ${RUNS} random trials`, async () => {
     const algorithm = await requireAlgorithm(id);
     const properties = await loadProperties(id);
     const report = buildSwarmFuzzReport(algorithm, properties, 1, [
@@ -50,7 +50,7 @@ describe.each(algorithmRegistry.map(({ id }) => id))('fuzzing %s', (id) => {
 describe.each(algorithmRegistry.map(({ id }) => id))(
   'trials of %s with faults aligned to a time grid',
   (id) => {
-    it.each([60, 5, 250])('pass with a grid of %d ms', { timeout: 60_000 }, async (gridMs) => {
+    it.each([60, 5, 250])('pass with a grid of %d ms', async (gridMs) => {
       const algorithm = await requireAlgorithm(id);
       const properties = await loadProperties(id);
       const found: string[] = [];

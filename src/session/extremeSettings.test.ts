@@ -32,31 +32,27 @@ describe.each(await loadAllAlgorithmVariants())('$name', ({ base, algorithm }) =
   const nodesMax =
     MAX_NODES - getNonCandidateNodeIds({ v: 2, ...base, nodes: 1 }, algorithm).length;
 
-  it.each([1, 2, 5, nodesMax])(
-    'with %i nodes ends or stops at a limit',
-    { timeout: 120_000 },
-    async (nodes) => {
-      for (const network of NETWORKS) {
-        const session = await openScenarioDocument({
-          ...base,
-          nodes,
-          network,
-          commands: FAILOVER,
-          untilMs: UNTIL_MS,
-        });
-        session.computeTo(UNTIL_MS * 1000, MAX_EVENTS);
-        const label = JSON.stringify(network);
-        expect(['until', 'quiet', 'guardMessages', 'guardInstant'], label).toContain(
-          session.ended?.reason,
-        );
-        const wrong = session
-          .findings()
-          .filter(({ verdict }) => verdict === 'bug' || verdict === 'stalled');
-        expect(
-          wrong.map(({ id, why }) => `${id}: ${why}`),
-          label,
-        ).toEqual([]);
-      }
-    },
-  );
+  it.each([1, 2, 5, nodesMax])('with %i nodes ends or stops at a limit', async (nodes) => {
+    for (const network of NETWORKS) {
+      const session = await openScenarioDocument({
+        ...base,
+        nodes,
+        network,
+        commands: FAILOVER,
+        untilMs: UNTIL_MS,
+      });
+      session.computeTo(UNTIL_MS * 1000, MAX_EVENTS);
+      const label = JSON.stringify(network);
+      expect(['until', 'quiet', 'guardMessages', 'guardInstant'], label).toContain(
+        session.ended?.reason,
+      );
+      const wrong = session
+        .findings()
+        .filter(({ verdict }) => verdict === 'bug' || verdict === 'stalled');
+      expect(
+        wrong.map(({ id, why }) => `${id}: ${why}`),
+        label,
+      ).toEqual([]);
+    }
+  });
 });

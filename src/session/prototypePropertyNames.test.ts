@@ -88,24 +88,20 @@ describe('a node name', () => {
     },
   );
 
-  it(
-    'is never looked up among inherited members in a golden run',
-    { timeout: 120_000 },
-    async () => {
-      const sessions = await withProgramsAllowed(() =>
-        Promise.all(GOLDEN_SCENARIOS.map(({ scenario }) => openScenarioDocument(scenario))),
-      );
-      const names = new Set(sessions.flatMap(({ world }) => world.candidates));
-      const reads = findInheritedReads([...names], () => {
-        for (const session of sessions) {
-          inspect(session);
-          session.computeTo(Infinity, 400);
-          session.findings();
-        }
-      });
-      expect(reads).toEqual([]);
-    },
-  );
+  it('is never looked up among inherited members in a golden run', async () => {
+    const sessions = await withProgramsAllowed(() =>
+      Promise.all(GOLDEN_SCENARIOS.map(({ scenario }) => openScenarioDocument(scenario))),
+    );
+    const names = new Set(sessions.flatMap(({ world }) => world.candidates));
+    const reads = findInheritedReads([...names], () => {
+      for (const session of sessions) {
+        inspect(session);
+        session.computeTo(Infinity, 400);
+        session.findings();
+      }
+    });
+    expect(reads).toEqual([]);
+  });
 });
 
 describe('a key in a request', () => {

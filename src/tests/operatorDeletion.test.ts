@@ -9,9 +9,8 @@ import type { Algorithm, Command, ScenarioParams } from '../engine/protocol';
 import { getLoadedProperties, loadProperties } from '../properties/registry';
 import { runToEnd } from '../session/runToEnd';
 
-beforeAll(
-  () => Promise.all([etcd, consul, kubernetes, zookeeper].map(({ id }) => loadProperties(id))),
-  60_000,
+beforeAll(() =>
+  Promise.all([etcd, consul, kubernetes, zookeeper].map(({ id }) => loadProperties(id))),
 );
 
 const deleteOn = (node: string, atMs = 800): Command => ({

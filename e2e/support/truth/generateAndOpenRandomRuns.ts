@@ -34,8 +34,6 @@ const MAX_EVENTS = 60_000;
 const MAX_ATTEMPTS = 20;
 /** Wall-clock time after which every part of the page has updated. */
 export const UI_SETTLE_MS = 300;
-/** The time limit for opening a run. It allows for a long run with many nodes on a busy machine. */
-const OPEN_TIMEOUT_MS = 40_000;
 /** The keyboard shortcuts that move playback to another event. */
 const STEP_KEYS = [
   '.',
@@ -156,7 +154,7 @@ export async function openRandomRun(
         const snapshot = await capturePageSnapshot(page);
         return `${snapshot.us} us, ${readFolds(snapshot).length > 0 ? nodes : snapshot.nodes.length} nodes, ${snapshot.twin.length} lines`;
       },
-      { message: name, timeout: OPEN_TIMEOUT_MS },
+      { message: name },
     )
     .toBe(`${us} us, ${nodes} nodes, ${nodes} lines`);
   if (draws.chance(1, 2)) await page.keyboard.press(String(draws.integer(1, Math.min(9, nodes))));

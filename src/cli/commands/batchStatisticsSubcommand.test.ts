@@ -285,7 +285,7 @@ describe('lab on threads', () => {
   let file = '';
   beforeAll(async () => {
     file = await buildCliIfStale();
-  }, 60_000);
+  });
 
   async function labOnThreads(workers: number): Promise<string> {
     const argv = [file, 'lab', '-', '--runs', '90', '--jobs', String(workers)];
@@ -298,7 +298,7 @@ describe('lab on threads', () => {
   /** The unsharded report, computed once and shared by the tests. */
   let one: Promise<string> | undefined;
 
-  it('prints the same report with one thread and with three', { timeout: 60_000 }, async () => {
+  it('prints the same report with one thread and with three', async () => {
     one ??= labOnThreads(1);
     expect((JSON.parse(await one) as BatchStatisticsReport).perRun).toHaveLength(90);
     expect(await labOnThreads(3)).toBe(await one);
@@ -310,7 +310,7 @@ describe('lab on threads', () => {
    */
   const name =
     'prints the same in shards, one of which is killed and run again (needs GNU parallel)';
-  it.skipIf(findParallel() === null)(name, { timeout: 60_000 }, async () => {
+  it.skipIf(findParallel() === null)(name, async () => {
     const folder = mkdtempSync(join(tmpdir(), 'conclave-shards-'));
     const shell = (line: string) => promisify(execFile)('sh', ['-c', line], { cwd: folder });
     try {

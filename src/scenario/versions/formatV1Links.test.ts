@@ -95,4 +95,4 @@ it('version 1 links open and reproduce their runs, except where a fix changed th
     if (!(await reproducesTraceHash(link))) changed.push(name);
   }
   expect(changed.sort()).toEqual([...new Set(Object.values(CHANGED_BY_FIX).flat())].sort());
-}, 60_000);
+});

@@ -93,34 +93,30 @@ function shuffle<T>(list: readonly T[], draws: RandomStream): T[] {
   return list.map(() => rest.splice(draws.between(0, rest.length - 1), 1)[0] as T);
 }
 
-it(
-  'gives the same state by seeking as by replaying, at any time',
-  { timeout: 60_000 },
-  async () => {
-    const draws = new RandomStream('seek');
-    let pairs = 0;
-    for (const { name, scenario } of GOLDEN_SCENARIOS) {
-      const loaded = await withProgramsAllowed(() => loadScenarioDocument(scenario, 'link'));
-      if (!loaded.ok) throw new Error(`Invalid scenario ${name}`);
-      const session = createSession(
-        loaded.value.scenario,
-        loaded.value.algorithm,
-        undefined,
-        () => [],
-      );
-      // Choose the range so that about 10% of the random times are past the end of the run.
-      const lastUs = Math.floor((scenario.untilMs ?? 0) * 1100);
-      const times = Array.from({ length: TIMES_EACH }, () => draws.between(0, lastUs));
-      const expected = observeByPlaying(
-        loaded.value.scenario,
-        session,
-        [...times].sort((a, b) => a - b),
-      );
-      for (const state of shuffle(expected, draws)) {
-        expect(observeBySeeking(session, state.us), `${name} at ${state.us} us`).toEqual(state);
-        pairs += 1;
-      }
+it('gives the same state by seeking as by replaying, at any time', async () => {
+  const draws = new RandomStream('seek');
+  let pairs = 0;
+  for (const { name, scenario } of GOLDEN_SCENARIOS) {
+    const loaded = await withProgramsAllowed(() => loadScenarioDocument(scenario, 'link'));
+    if (!loaded.ok) throw new Error(`Invalid scenario ${name}`);
+    const session = createSession(
+      loaded.value.scenario,
+      loaded.value.algorithm,
+      undefined,
+      () => [],
+    );
+    // Choose the range so that about 10% of the random times are past the end of the run.
+    const lastUs = Math.floor((scenario.untilMs ?? 0) * 1100);
+    const times = Array.from({ length: TIMES_EACH }, () => draws.between(0, lastUs));
+    const expected = observeByPlaying(
+      loaded.value.scenario,
+      session,
+      [...times].sort((a, b) => a - b),
+    );
+    for (const state of shuffle(expected, draws)) {
+      expect(observeBySeeking(session, state.us), `${name} at ${state.us} us`).toEqual(state);
+      pairs += 1;
     }
-    expect(pairs).toBeGreaterThanOrEqual(PAIRS);
-  },
-);
+  }
+  expect(pairs).toBeGreaterThanOrEqual(PAIRS);
+});

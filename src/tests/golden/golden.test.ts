@@ -79,7 +79,7 @@ function getCurrentVersions(): GoldenFile['made'] {
 beforeAll(async () => {
   for (const golden of GOLDEN_SCENARIOS) specs.set(golden.name, await loadGoldenRunSpec(golden));
   ({ made, runs: stored } = JSON.parse(readFileSync(FILE, 'utf8')) as GoldenFile);
-}, 60_000);
+});
 
 /**
  * Returns the observer setups to test: one each for the trace, the state change records and the

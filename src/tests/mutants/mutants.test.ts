@@ -43,7 +43,7 @@ beforeAll(async () => {
   for (const { id } of algorithmRegistry) {
     trials.set(id, new FuzzTrialCache(await requireAlgorithm(id), await loadProperties(id)));
   }
-}, 60_000);
+});
 
 /** Returns the rows of the table in README.md. */
 function readDocumentedRows(): readonly string[] {

@@ -81,6 +81,5 @@ describe('fuzzing detects', () => {
     async (_of, id, noticedBy) => {
       expect(noticedBy).toContain(await detectMutant(id));
     },
-    30_000,
   );
 });

@@ -184,14 +184,14 @@ describe('on random runs', { tags: ['full'] }, () => {
       for (const answer of result.answers) answers.add(answer);
     }
     expect([...answers].sort()).toEqual(['No answer', 'OK', 'Refused', 'Unknown']);
-  }, 120_000);
+  });
 
   it('the same check finds a lost write once voters ignore the logs', async () => {
     let lost: readonly string[] = [];
     for (const seed of SEEDS)
       if (lost.length === 0) ({ lost } = await checkRandomRun(seed, 'no-up-to-date-check'));
     expect(lost).not.toEqual([]);
-  }, 120_000);
+  });
 });
 
 describe('a write’s row', () => {

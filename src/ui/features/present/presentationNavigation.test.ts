@@ -84,7 +84,7 @@ function describeState(app: App): string {
 const waitUntilReady = async (app: App): Promise<string> => {
   await vi.waitUntil(() => getPendingPresentationStep(app) !== 'wait', {
     interval: 1,
-    timeout: 10_000,
+    timeout: 600_000,
   });
   return describeState(app);
 };

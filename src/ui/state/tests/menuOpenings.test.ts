@@ -55,11 +55,7 @@ it.for(menuEntries)('opens $id', async (entry) => {
   }
 });
 
-it.for(MAIN.map(getMenuEntry))(
-  'reports other seeds of $id',
-  { timeout: 120_000 },
-  async (entry) => {
-    const openings = await Promise.all(OTHER_SEEDS.map((seed) => measureOpening(entry, { seed })));
-    expectRecordedRow(`${entry.name}, seeds 1–5`, openings);
-  },
-);
+it.for(MAIN.map(getMenuEntry))('reports other seeds of $id', async (entry) => {
+  const openings = await Promise.all(OTHER_SEEDS.map((seed) => measureOpening(entry, { seed })));
+  expectRecordedRow(`${entry.name}, seeds 1–5`, openings);
+});
