@@ -61,18 +61,19 @@ export function getLeaderBarSpanUs(
   return span;
 }
 
+/** Only the first `markerCount` key events get a marker. */
 export function buildLeaderBarLayout(
   run: RunView,
   spanUs: Micros,
   widthPx: number,
-  markersUntilUs = Infinity,
+  markerCount = Infinity,
 ): LeaderBarLayout {
   const x: TimeToPixelScale = (us) => (Math.min(us, spanUs) / spanUs) * widthPx;
   const keyEvents = getKeyEvents(run).all;
   const markers = getKeyEventMarkers(run).flatMap((marker, at) => {
-    if (marker.us > markersUntilUs || !LEADER_BAR_SYMBOLS.includes(marker.kind)) return [];
+    if (at >= markerCount || !LEADER_BAR_SYMBOLS.includes(marker.kind)) return [];
     // Where the future is hidden, the latest fault does not say what it leads to.
-    const phrase = marker.us === markersUntilUs && keyEvents[at]?.faultPhrase;
+    const phrase = marker.us === keyEvents[markerCount - 1]?.us && keyEvents[at]?.faultPhrase;
     return phrase ? { ...marker, phrase } : marker;
   });
   return {

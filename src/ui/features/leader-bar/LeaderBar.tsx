@@ -14,7 +14,7 @@ import {
   LeaderBarBody,
   TALL_LEADER_BAR_ROWS,
 } from '../../../render/leader-bar/LeaderBarBody';
-import { getKeyEventMarkers } from '../../../drawing/leader-bar/keyEventMarkers';
+import { getKeyEvents } from '../../../narration/key-events/keyEventList';
 import { buildLeaderBarLayout } from '../../../drawing/leader-bar/leaderBarLayout';
 import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
 import { getShownStatus } from '../../state/context/shownStatus';
@@ -49,19 +49,19 @@ export function LeaderBar({ isPresented = false }: { readonly isPresented?: bool
       : TALL_LEADER_BAR_ROWS;
   const runs = useMemo(() => [session], [session]);
   const changeKey = useBarChangeKey(runs, spanUs, widthPx);
-  const lastShownUs = useGuide(({ getLastShownUs }) => getLastShownUs)(session);
+  const shownEvents = useGuide(({ countShownEvents }) => countShownEvents)(session);
   // In a guide's view of one node, only the time axis remains.
   const seenBy = useGuide((guide) => guide.seenBy);
   const tellsAll = !seenBy;
-  // The time of a marker changes less often than the playhead, so the picture is reused.
-  const markersUntilUs =
-    lastShownUs === Infinity
+  // The number of markers changes less often than the playhead, so the picture is reused.
+  const markerCount =
+    shownEvents === Infinity
       ? Infinity
-      : (getKeyEventMarkers(session).findLast(({ us }) => us <= lastShownUs)?.us ?? -1);
+      : getKeyEvents(session).all.findLastIndex(({ event }) => event < shownEvents) + 1;
   const picture = useMemo(() => {
     void changeKey;
-    return buildLeaderBarLayout(session, spanUs, widthPx, markersUntilUs);
-  }, [session, changeKey, spanUs, widthPx, markersUntilUs]);
+    return buildLeaderBarLayout(session, spanUs, widthPx, markerCount);
+  }, [session, changeKey, spanUs, widthPx, markerCount]);
   const { shown, head } = usePlayheadRefs(runs, spanUs, widthPx);
   const shownId = useId();
   const words = useLeaderBarFormatters();

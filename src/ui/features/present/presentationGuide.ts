@@ -21,7 +21,7 @@ export const presentationGuide: GuideLayer = (below) => ({
     return comment ?? own ?? readPresentedCaption(app);
   },
   hidesDeviations: (app) => below.hidesDeviations(app) || isPredicting(app),
-  getLastShownUs: ({ playhead }) => playhead.us,
+  countShownEvents: ({ playhead }) => playhead.event,
   // A puzzle's move shows its effect at once.
   getHeldStatus: below.isPuzzle ? below.getHeldStatus : getHeldStatus,
   next: (app) => void advancePresentation(app),

@@ -23,8 +23,7 @@ export function createQuizGuide(quiz: Quiz, view: QuizView): GuideLayer {
   return (below) => ({
     ...below,
     getCaption: text === null ? below.getCaption : () => ({ text }),
-    // The answer can be at the instant of its question.
-    getLastShownUs: ({ playhead }) => playhead.us - 1,
+    countShownEvents: ({ playhead }) => playhead.event,
     hidesOutcomes: true,
     next: quiz.advance,
     back: quiz.goBack,

@@ -72,7 +72,7 @@ export function StepsPanel(): ReactNode {
   useGuide(({ hidesOutcomes }) => hidesOutcomes);
   const isPresented = useGuide(({ isProjected }) => isProjected);
   const hidesFuture =
-    useGuide(({ getLastShownUs }) => getLastShownUs)(session) <= session.playhead.us;
+    useGuide(({ countShownEvents }) => countShownEvents)(session) <= session.playhead.event;
   const isEditing = editedCommand !== null || editedComment !== null;
   // A reopened demo would look as if its faults and comments were gone.
   const showsAll = isEditing || (session.savedAs !== null && !hidesFuture);

@@ -15,7 +15,7 @@ export const runGuide: Guide = {
   hidesStuckWarning: false,
   hidesOutcomes: false,
   hidesDeviations: () => false,
-  getLastShownUs: () => Infinity,
+  countShownEvents: () => Infinity,
   getHeldStatus: () => undefined,
   ownsRun: false,
   isOpening: false,

@@ -4,7 +4,7 @@
  */
 import type { NodeLayoutChooser } from '../../../drawing/layout/nodeLayout';
 import type { FigureSubject } from '../../../drawing/step-figure/types';
-import type { CommandAction, Micros, NodeId } from '../../../engine/protocol';
+import type { CommandAction, NodeId } from '../../../engine/protocol';
 import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lessons';
 import type { ClusterStatus } from '../../../measure/clusterStatus';
 import type { Scenario } from '../../../scenario/types';
@@ -67,8 +67,8 @@ interface Secrets<App> {
   readonly hidesOutcomes: boolean;
   /** Holds back the notices that say where the model differs from the real system. */
   readonly hidesDeviations: (app: App) => boolean;
-  /** Later steps and markers are hidden, even if they have been played. */
-  readonly getLastShownUs: (run: RunView) => Micros;
+  /** Steps and markers after this many events are hidden, even if they have been played. */
+  readonly countShownEvents: (run: RunView) => number;
   /** While the effect of a fault is being predicted, returns the status from before the fault. */
   readonly getHeldStatus: (app: App) => ClusterStatus | undefined;
 }

@@ -57,7 +57,7 @@ export const createLessonGuide =
         !hasTask || seenBy !== undefined || phase === 'opens' || phase === 'stands',
       hidesOutcomes: isOpen || seenBy !== undefined || isHomework(active) || isTestRunning(active),
       hidesDeviations: () => true,
-      getLastShownUs: () => (isAsking && run?.from ? run.from.us : Infinity),
+      countShownEvents: () => (isAsking && run?.from ? run.from.event : Infinity),
       ownsRun: true,
       isOpening: phase === 'opens',
       start: run?.from,
