@@ -182,16 +182,18 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     act: runCommand,
     intervene: (what, node) => runCommand(what.createCommand(session, node)),
     amend: (commands, untilMs) => {
-      const {
-        scenario,
-        playhead: { us },
-      } = session;
+      const { scenario, playhead, trace } = session;
+      const { event, us } = playhead;
+      // Among simultaneous events, a time would not bring the playhead back.
+      const hash = trace.countAt(us) > event && session.hashAt();
       if (commands.some((one) => one.origin === 'hand' && refuse(one))) return;
       if (!session.amend(commands, untilMs)) return;
       undoManager.recordRunChange();
       if (session.scenario !== scenario) showOtherScenario();
+      if (hash && event <= session.frontier.event && hash === session.hashAt(event))
+        time.seekEvent(event, us);
       // A long re-simulation is spread over several frames, so the page stays responsive.
-      time.seekUs(us);
+      else time.seekUs(us);
       notifyEdited();
     },
     annotate: (changes) => {
