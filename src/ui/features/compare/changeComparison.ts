@@ -111,9 +111,12 @@ export async function removeCluster(
   { own, sides }: ActiveComparison,
   index: number,
 ): Promise<void> {
-  const kept = sides.filter((_, at) => at !== index).map(({ app }) => app.session.toScenario());
-  const clusters = await loadClusters(own, kept);
-  if (clusters) await openAsGiven(own, clusters, own.session.playhead.us, 'revise');
+  const kept = sides.filter((_, at) => at !== index).map(({ app }) => app.session);
+  const clusters = await loadClusters(
+    own,
+    kept.map((run) => run.toScenario()),
+  );
+  if (clusters) await openAsGiven(own, clusters, kept[0]!.playhead, 'revise');
 }
 
 export async function changeDetection(

@@ -5,6 +5,8 @@
 import { holdsMessages } from '../../../session/moves/playedMoves';
 import type { CommandAction, Micros } from '../../../engine/protocol';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
+import type { RunPosition } from '../../../session/matchPosition';
+import { compareRunPositions, seekToMatch, shareInstant } from '../../../session/matchPosition';
 import { seekSessionToPosition } from '../../../session/seekSessionToPosition';
 import type {
   UserActionResult,
@@ -15,6 +17,8 @@ import type {
 } from '../../../session/types';
 import { adaptIntent, canApplyIntent, recordIntent } from '../../../session/commands/faultIntent';
 import { areBugTwins } from '../../../scenario/bugSettings';
+import { skipStartupEvents } from '../../state/player/seekToStart';
+import { toPosition } from '../../state/player/stepFinders';
 
 export class CombinedSession implements Session {
   readonly first: Session;
@@ -26,19 +30,16 @@ export class CombinedSession implements Session {
     const [first] = runs;
     if (first === undefined) throw new Error('There are no runs to combine');
     this.first = first;
+    const unplayed = runs.slice(1).filter(({ playhead }) => playhead.event === 0);
     this.alignPlayheads(Math.max(...runs.map(({ playhead }) => playhead.us)));
-    // Moves take no time, so a run that has not begun may be at the right time, and still lack them.
-    for (const run of runs)
-      if (run.playhead.event === 0 && holdsMessages(first)) run.seekUs(first.playhead.us);
+    // A run that has not begun has no position of its own among simultaneous events.
+    if (first.playhead.us > 0 || holdsMessages(first))
+      for (const run of unplayed) seekToMatch(run, first);
   }
 
   /** A run that is already at the time `us` keeps its position among simultaneous events. */
-  private alignPlayheads(us: Micros, settled?: Session): void {
-    for (const run of this.runs) {
-      if (run.playhead.us > us) run.seekUs(us);
-      else if (run === settled) run.advanceTo(us, 0);
-      else if (run.playhead.us < us) run.seekUs(us);
-    }
+  private alignPlayheads(us: Micros): void {
+    for (const run of this.runs) if (run.playhead.us !== us) run.seekUs(us);
   }
 
   /** All runs stop where the first run's scenario ends. */
@@ -68,33 +69,59 @@ export class CombinedSession implements Session {
     this.seekIn(this.first, event);
   }
 
-  /** Seeks one run to one of its events, or to the time `us` after it, and the others to the same time. */
+  /** Seeks one run to one of its events, or to the time `us` after it, and the others to the same place. */
   seekIn(run: Session, event: number, us = 0): void {
     seekSessionToPosition(run, { event, us });
-    for (const other of this.runs) if (other !== run) other.seekUs(run.playhead.us);
+    for (const other of this.runs.filter((one) => one !== run)) {
+      seekToMatch(other, run);
+      skipStartupEvents(other);
+    }
+  }
+
+  /** Like `seekIn`, but no run moves against the direction `by`, or the next step would undo this one. */
+  stepTo({ run, event, us }: RunPosition, by: 1 | -1): void {
+    const before = this.runs.map(({ playhead }) => playhead);
+    this.seekIn(run, event, us);
+    for (const [index, one] of this.runs.entries()) {
+      const was = before[index]!;
+      if (was.us === us && by * (one.playhead.event - was.event) < 0)
+        seekSessionToPosition(one, was);
+    }
   }
 
   /** Steps the run whose next event is earliest. */
   stepForward(): boolean {
-    const before = this.runs.map(({ playhead }) => playhead);
-    const stepped = this.runs.filter(
-      (run) => run.stepForward() && run.playhead.us <= this.clampToEnd(Infinity),
-    );
-    const next = findEarliestRun(stepped);
-    for (const [index, run] of this.runs.entries()) {
-      if (run !== next) seekSessionToPosition(run, before[index] as Playhead);
-    }
-    if (next !== undefined) this.alignPlayheads(next.playhead.us, next);
-    return next !== undefined;
+    const candidates = this.runs
+      .flatMap((run) => {
+        const before = run.playhead;
+        const after = run.stepForward() ? { run, ...run.playhead } : null;
+        seekSessionToPosition(run, before);
+        return after !== null && after.us <= this.clampToEnd(Infinity) ? after : [];
+      })
+      .sort(compareRunPositions);
+    const [next] = candidates;
+    if (next === undefined) return false;
+    for (const one of candidates) if (isSameEvent(one, next)) one.run.stepForward();
+    for (const run of this.runs) if (run.playhead.us !== next.us) seekToMatch(run, next.run);
+    return true;
   }
 
   /** Steps back the run whose last event is latest. */
   stepBack(): boolean {
-    const last = (run: Session): Micros =>
-      run.playhead.event === 0 ? -1 : run.trace.timeUs(run.playhead.event - 1);
-    const latest = this.runs.reduce((best, run) => (last(run) > last(best) ? run : best));
-    if (!latest.stepBack()) return false;
-    this.alignPlayheads(Math.max(0, ...this.runs.map(last)), latest);
+    const listLastEvents = (): readonly RunPosition[] =>
+      this.runs
+        .filter(({ playhead }) => playhead.event > 0)
+        .map((run) => ({ run, ...toPosition(run, run.playhead.event) }))
+        .sort((a, b) => compareRunPositions(b, a));
+    const candidates = listLastEvents();
+    const [latest] = candidates;
+    if (latest === undefined) return false;
+    for (const one of candidates) if (isSameEvent(one, latest)) one.run.stepBack();
+    const us = listLastEvents()[0]?.us ?? 0;
+    for (const run of this.runs) {
+      if (run.playhead.us > us) run.seekUs(us);
+      else run.advanceTo(us, 0);
+    }
     return true;
   }
 
@@ -235,9 +262,9 @@ export class CombinedSession implements Session {
   toLink: Session['toLink'] = () => this.first.toLink();
 }
 
-function findEarliestRun(runs: readonly Session[]): Session | undefined {
-  return runs.reduce<Session | undefined>(
-    (best, run) => (best === undefined || run.playhead.us < best.playhead.us ? run : best),
-    undefined,
-  );
-}
+/** A bug and its twin take their common events together. */
+const isSameEvent = (a: RunPosition, b: RunPosition): boolean =>
+  a === b ||
+  (areBugTwins(a.run.scenario, b.run.scenario) &&
+    shareInstant(a.run, b.run, a.us) &&
+    compareRunPositions(a, b) === 0);

@@ -7,6 +7,8 @@ import { findMilestoneAfter, findMilestoneBefore } from '../../../narration/step
 import type { ListOptions } from '../../../narration/outcomes/listedSteps';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
+import type { RunPosition } from '../../../session/matchPosition';
+import { compareRunPositions } from '../../../session/matchPosition';
 import type { Playhead, Session } from '../../../session/types';
 import { completeStep } from '../../state/player/completeStep';
 import {
@@ -26,10 +28,6 @@ const CHUNK_US = 10_000;
 /** Returns a function that finds the run's next position among those simulated so far. */
 type FinderFactory = (run: Session) => () => Playhead | null;
 
-interface RunPosition extends Playhead {
-  readonly run: Session;
-}
-
 /** Returns the earliest match after the playhead in any run, within the time that a search covers. */
 function findNextPosition({ runs }: CombinedSession, create: FinderFactory): RunPosition | null {
   const finders = new Map(runs.map((run) => [run, create(run)]));
@@ -40,7 +38,7 @@ function findNextPosition({ runs }: CombinedSession, create: FinderFactory): Run
         const position = find();
         return position ? { run, event: position.event, us: position.us } : [];
       })
-      .sort((a, b) => a.us - b.us);
+      .sort(compareRunPositions);
     // Another run may have an earlier match that has not been computed yet.
     const wantedUs = first?.us ?? limitUs;
     const behind = runs.filter(
@@ -68,7 +66,9 @@ function findPreviousPosition(
     // search.
     return { ...find(run, toPosition(run, event).us < now.us ? event + 1 : event), run };
   });
-  return positions.reduce((best, position) => (position.us > best.us ? position : best));
+  return positions.reduce((best, position) =>
+    compareRunPositions(position, best) > 0 ? position : best,
+  );
 }
 
 /** Moves to the end of the longest exercise. A cluster with another timing would never end. */
@@ -93,12 +93,12 @@ export function createComparisonStepControls(
   getOptions: () => ListOptions,
   guide: GuideReader,
 ): PlaybackStepControls {
-  const go = ({ run, event, us }: RunPosition): void => together.seekIn(run, event, us);
   const forward = (create: FinderFactory, notFound: string | readonly Session[]) => (): void =>
     pauseAndMove(() => {
       const frontiers = together.runs.map(({ frontier }) => frontier);
       const next = findNextPosition(together, create);
-      if (next !== null && next.us <= (getRunEndUs(together.scenario) ?? Infinity)) return go(next);
+      if (next !== null && next.us <= (getRunEndUs(together.scenario) ?? Infinity))
+        return together.stepTo(next, 1);
       for (const [index, run] of together.runs.entries()) {
         const frontier = frontiers[index];
         if (frontier !== undefined && run.frontier.us > frontier.us) run.forgetFrom(frontier);
@@ -114,7 +114,7 @@ export function createComparisonStepControls(
       notFoundKey,
     );
   const back = (find: (run: Session, events: number) => Playhead) => (): void =>
-    pauseAndMove(() => go(findPreviousPosition(together, find)));
+    pauseAndMove(() => together.stepTo(findPreviousPosition(together, find), -1));
   const story = forward((run) => createStepFinder(run, getOptions()), together.runs);
   const storyBefore = back((run, events) => findStepBehind(run, events, getOptions()));
   return {

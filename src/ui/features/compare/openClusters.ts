@@ -1,10 +1,12 @@
 /** Loads, edits and reopens the clusters of a comparison. */
+import type { Micros } from '../../../engine/protocol';
 import { RUN_START } from '../../../measure/statusHistory';
 import { areBugTwins } from '../../../scenario/bugSettings';
 import { getCandidateIds } from '../../../scenario/expandNodeList';
 import type { Scenario } from '../../../scenario/types';
 import type { ComparedCluster } from '../../../session/alignComparedClusterLeaders';
 import { findElectableLeader } from '../../../session/alignComparedClusterLeaders';
+import type { Playhead } from '../../../session/types';
 import type { ActiveComparison, App } from '../../state/context/appContext';
 import { getComparison } from '../../state/context/currentMode';
 import type { ScenarioEdit } from '../../../scenario/editing/editScenario';
@@ -23,15 +25,17 @@ export async function loadClusters(
   return scenarios.map((scenario, index) => ({ scenario, algorithm: algorithms[index]! }));
 }
 
-/** Opens the clusters as they are, paused at the time `us`. Resolves to the `App` that shows them. */
+/** Opens the clusters as they are, paused at a time, or at a position of the first. Resolves to the `App` that shows them. */
 export async function openAsGiven(
   own: App,
   [first, ...others]: readonly ComparedCluster[],
-  us: number,
+  at: Micros | Playhead,
   cause: 'open' | 'revise',
 ): Promise<App | null> {
   const app = await own.runAccess.openAtPosition(first!.scenario, RUN_START, 'push', others, cause);
-  if (app !== null) getComparison(app)?.combinedApp.controls.seekUs(us);
+  const controls = app && getComparison(app)?.combinedApp.controls;
+  if (typeof at === 'number') controls?.seekUs(at);
+  else controls?.seekEvent(at.event, at.us);
   return app;
 }
 

@@ -161,8 +161,7 @@ function showComparison(
       for (const [index, run] of together.runs.entries()) {
         run.open(given[index - 1]?.scenario ?? scenario, run.algorithm);
       }
-      seekSessionToPosition(together.runs[0]!, place);
-      for (const run of together.runs.slice(1)) run.seekUs(place.us);
+      together.seekIn(together.first, place.event, place.us);
       front.controls.changed('moved');
       return true;
     },

@@ -10,10 +10,12 @@ import { paceMove } from '../../../narration/pacing/movePacing';
 import { isToldInRounds } from '../../../narration/steps/chapters';
 import { iterateImportantSteps } from '../../../narration/steps/importantSteps';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
+import { shareInstant } from '../../../session/matchPosition';
+import { listPlayedMoves } from '../../../session/moves/playedMoves';
 import { getSettleUs } from '../../../session/settleTime';
 import { seekSessionToPosition } from '../../../session/seekSessionToPosition';
-import type { Playhead, Session } from '../../../session/types';
-import { comparePositions } from '../../state/player/stepFinders';
+import type { CommandRecord, Playhead, Session } from '../../../session/types';
+import { comparePositions, toPosition } from '../../state/player/stepFinders';
 import type { App } from '../../state/context/appContext';
 import { completeStep } from '../../state/player/completeStep';
 import { CombinedSession } from '../compare/combinedSession';
@@ -40,7 +42,7 @@ function findStop(app: App, by: 1 | -1, matches: (stop: Playhead) => boolean): S
       iteratePresentedStops(app, session.playhead.event, by),
       (stop) => !isMereStart(stop) && matches(stop),
     );
-  // Compared clusters share only their clock, so they stop after all events of an instant.
+  // Compared clusters stop after all events of an instant, or after a move that all of them make.
   const toStop = ({ us }: { readonly us: Micros }): Playhead => ({
     us,
     event: session.trace.countAt(us),
@@ -56,10 +58,19 @@ function findStop(app: App, by: 1 | -1, matches: (stop: Playhead) => boolean): S
     const outcomes = run.commands.flatMap(({ outcome }) => outcome ?? []);
     return [...run.statusChanges, ...outcomes].sort((a, b) => by * (a.us - b.us));
   };
+  const moves = listPlayedMoves(session)
+    .map(({ until }) => toPosition(session, until))
+    .filter((move) => matches(move) && isShared(session, move.us));
   return runs
     .flatMap((run) => findFirst(iterateMoments(run), (one) => matches(toStop(one))) ?? [])
     .map(toStop)
-    .sort((a, b) => by * (a.us - b.us))[0];
+    .concat(moves)
+    .sort((a, b) => by * comparePositions(a, b))[0];
+}
+
+function isShared(session: Session, us: Micros): boolean {
+  const [first, ...others] = getRuns(session);
+  return others.every((run) => shareInstant(first!, run, us));
 }
 
 export const isBefore = (a: Playhead, b: Playhead): boolean => comparePositions(a, b) < 0;
@@ -68,7 +79,9 @@ export const isBefore = (a: Playhead, b: Playhead): boolean => comparePositions(
 function isAhead(session: Session, stop: Playhead): boolean {
   const { playhead } = session;
   const isByTime = playhead.us > 0 && (isToldInRounds(session) || getRuns(session).length > 1);
-  if (isByTime) return playhead.us < stop.us;
+  const isPassed = ({ outcome }: CommandRecord): boolean =>
+    outcome !== null && playhead.event <= outcome.event && outcome.event < stop.event;
+  if (isByTime) return playhead.us < stop.us || session.commands.some(isPassed);
   // The user's fault has its caption already, even if its key event includes later events.
   const isTold =
     getRuns(session).length === 1 &&
@@ -141,8 +154,14 @@ export function computePosition(session: Session, wantedUs: Micros): Playhead {
 export function computeStart(session: Session): Playhead {
   // A comparison is about its faults.
   const faultUs = getRuns(session).length > 1 ? (session.commands[0]?.us ?? 0) : 0;
-  if (faultUs > 0 && !isToldInRounds(session))
+  if (faultUs > 0 && !isToldInRounds(session)) {
+    // A fault at a stop shares its instant with that step.
+    if (session.playhead.us >= faultUs && isShared(session, faultUs)) {
+      const atFault = toPosition(session, session.commands[0]!.outcome?.event ?? 0);
+      if (atFault.us === faultUs) return atFault;
+    }
     return computePosition(session, Math.min(session.playhead.us, faultUs - 1));
+  }
   const all = computePosition(session, 0);
   if (hasOwnSteps(session)) return all;
   return { us: 0, event: session.scenario.initial === undefined ? 0 : countStartupEvents(session) };
@@ -160,7 +179,6 @@ export function playTo({ session, controls }: App, stop: Playhead, then?: () => 
 }
 
 export function seekToStop(session: Session, stop: Playhead): void {
-  const [first, ...others] = getRuns(session);
-  seekSessionToPosition(first!, stop);
-  for (const run of others) run.seekUs(stop.us);
+  if (session instanceof CombinedSession) session.seekIn(session.first, stop.event, stop.us);
+  else seekSessionToPosition(session, stop);
 }

@@ -30,6 +30,7 @@ import {
 } from '../../../lessons/sceneSteps';
 import { hidesPicture, isRulesSlide } from '../../../lessons/slides';
 import { createSession } from '../../../session/createSession';
+import { seekToMatch } from '../../../session/matchPosition';
 import { seekSessionToPosition } from '../../../session/seekSessionToPosition';
 import type { Playhead, Session } from '../../../session/types';
 import { requireValue } from '../../lib/labels/formatProblems';
@@ -69,7 +70,7 @@ function openRuns(scene: PlayableScene): readonly Session[] {
 function seekRuns([first, ...others]: readonly Session[], position: Playhead): void {
   seekSessionToPosition(first!, position);
   skipStartupEvents(first!);
-  for (const run of others) run.seekUs(position.us);
+  for (const run of others) seekToMatch(run, first!);
 }
 
 function drawScene(
