@@ -11,7 +11,7 @@ import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
 test.use(PAUSED);
 
-test('shows the leader, the totals since each action, and the nodes at the playhead', async ({
+test('shows the leader, each election’s result and totals, and the nodes at the playhead', async ({
   page,
 }) => {
   const run = runToEnd({ ...RAFT_FAILOVER, untilMs: 2000 }, raft, () => []);
@@ -25,7 +25,9 @@ test('shows the leader, the totals since each action, and the nodes at the playh
     `No working leader${Number(second?.doubtMs?.toFixed(1))} ms`,
   );
   expect(await overview.getMessageCounts()).toEqual(second?.protocolMessages);
+  await expect(overview.body).toContainText(`${second?.winner} leads, and all 4 live nodes agree`);
   await overview.previousRange.click();
+  await expect(overview.body).toContainText(`${first?.winner} leads, and all 5 nodes agree`);
   await expect(overview.body).toContainText('From 0 ms to 1,200 ms');
   expect(await overview.getMessageCounts()).toEqual(first?.protocolMessages);
 
@@ -39,6 +41,7 @@ test('shows the leader, the totals since each action, and the nodes at the playh
   await conclave.leaderBar.press('Home');
   await expect(overview.body).toContainText('No working leader');
   await expect(overview.body).toContainText('Since the start');
+  await expect(overview.body).toContainText('Not settled yet');
   expect(await overview.getMessageCounts()).toEqual({});
 });
 

@@ -25,7 +25,7 @@ export const detailsPanelTexts = {
   'overview.next': 'Next election',
   'overview.isFirst': 'This is the start of the run.',
   'overview.isLatest': 'There is no later election.',
-  'overview.unsettled': 'No outcome yet',
+  'overview.unsettled': 'Not settled yet',
   'overview.other': 'Heartbeats and other traffic',
   'overview.nodes': 'Nodes',
   'overview.nodesOfKind': '{{kind}} nodes',

@@ -249,8 +249,8 @@ function explainNoWinner(
     );
   if (last.fate === 'delivered')
     return (
-      agreement ||
-      (noWinnerHint ?? 'No messages are left, and the nodes have not agreed on a leader.')
+      `${noWinnerHint ?? ''} ${agreement}`.trim() ||
+      'No messages are left, and the nodes have not agreed on a leader.'
     );
   const loss =
     last.fate === 'crashed'

@@ -1,17 +1,19 @@
 /** The result and the cost of one election, up to the playhead at most. */
 import { ChevronLeft, ChevronRight } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { formatNumber } from '../../../../i18n/formatNumber';
 import { countMessages } from '../../../../measure/measureAtPlayhead';
 import { sumCounts } from '../../../../measure/messageTotals';
 import { METRICS } from '../../../../measure/metrics';
 import type { MeasuredElection } from '../../../../measure/elections';
+import { isAfter } from '../../../../measure/positions';
 import { describeOutcome } from '../../../../narration/outcomes/describeOutcome';
 import { findElection } from '../../../../narration/outcomes/findElection';
 import { listOutcomes } from '../../../../narration/outcomes/findOutcomes';
-import type { RunView } from '../../../../session/types';
+import { hasRounds } from '../../../../narration/rounds/rounds';
+import type { Playhead, RunView } from '../../../../session/types';
 import { Button } from '../../../components/Button';
 import { useApp, useGuide, useSessionTick } from '../../../state/context/appContext';
 import { usePhraseFormatter } from '../../../lib/translateCaptions';
@@ -26,11 +28,24 @@ function listElectionsFrom(run: RunView, event: number): readonly MeasuredElecti
 }
 
 /** The latest election has a result once it has had its outcome, for as long as nothing changes. */
-function hasResult(run: RunView, { from, to, result }: MeasuredElection): boolean {
-  if (to.event < run.playhead.event || result.kind === 'unstable') return true;
-  return listOutcomes(run, from.event + 1, to.event).some(
-    ({ us, quietUntil }) => us <= to.us && quietUntil >= to.event,
+function findResult(run: RunView, { from, to, result }: MeasuredElection): Playhead | undefined {
+  if (to.event < run.playhead.event) return to;
+  return listOutcomes(run, from.event + 1, to.event).findLast(
+    (one) => !isAfter(one, to) && (one.quietUntil >= to.event || result.kind === 'unstable'),
   );
+}
+
+function Result({ election }: { readonly election: MeasuredElection }): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const { revision } = session;
+  const say = usePhraseFormatter(session.algorithm);
+  const { event, us = 0 } = findResult(session, election) ?? {};
+  const title = useMemo(() => {
+    void revision;
+    return event === undefined ? null : describeOutcome(session, { event, us }, say).title;
+  }, [session, revision, event, us, say]);
+  return <p className="overview__result">{title ?? t('overview.unsettled')}</p>;
 }
 
 export function OverviewTotals(): ReactNode {
@@ -77,13 +92,7 @@ export function OverviewTotals(): ReactNode {
           </>
         )}
       </div>
-      {!hidesResult && (
-        <p className="overview__result">
-          {hasResult(session, range)
-            ? describeOutcome(session, range.to, say).title
-            : t('overview.unsettled')}
-        </p>
-      )}
+      {!hidesResult && !hasRounds(session) && <Result election={range} />}
       <dl className="overview__facts">
         {(['outageMs', 'twoActiveLeadersMs', 'attempts'] as const).map((id) => (
           <div key={id} data-tip={METRICS[id].definition}>
