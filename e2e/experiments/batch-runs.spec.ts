@@ -53,7 +53,7 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
     expect((await downloadFile(batch.saveCsv)).name).toBe('runs.csv');
   });
 
-  await test.step('a parameter sweep is plotted next to the published curve', async () => {
+  await test.step('a parameter sweep offers the published setup, and only that has the published curve', async () => {
     await chooseOption(batch.runs, '100');
     await batch.chooseKind('Parameter sweep');
     await expect(batch.dots, 'the results of the other kind').toHaveCount(0);
@@ -61,7 +61,11 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
     await batch.values.fill('[150,200], [150,300]');
     await batch.run.click();
     await expect(batch.chart).toHaveAccessibleName(/by Election timeout \(ms\)$/);
-    await expect(batch.cells(/^150–300/)).toHaveText([/ms$/, /ms$/, /ms$/, '171 ms']);
+    await expect(batch.dialog).toContainText('the column outageMsAfterFault');
+    await expect(batch.chart).not.toContainText('Published');
+    await conclave.button('Open and sweep that setup').click();
+    await expect(batch.values).toHaveValue(/^\[150,151\], /);
+    await expect(batch.cells(/^150–300/).last()).toHaveText('171 ms');
     await expect(batch.chart).toContainText('Published');
     await expect(batch.dialog).toContainText('Figure 16 of the extended Raft paper');
     await expect(batch.run).toBeVisible();

@@ -3,7 +3,7 @@
  * workload metric. Add new columns at the end, so that scripts that read by position keep working.
  */
 import { formatCsvRow } from '../lib/csvWriter';
-import { METRIC_IDS } from '../measure/metrics';
+import { getDisplayed, METRIC_IDS } from '../measure/metrics';
 import type { ElectionResultRow } from './batchRunner';
 import { isMetricCutOffByRunEnd } from './rightCensoredMetrics';
 import { countElectionMessages, listWorkloadMetrics } from './statistics';
@@ -25,11 +25,15 @@ function formatStatus(row: ElectionResultRow, metric: string, value: number | nu
   return value === null ? null : 'complete';
 }
 
-const ANSWER_COLUMNS = {
+export const ANSWER_COLUMNS = {
   winner: 'answerWinner',
   total: 'answerTotal',
   duration: 'answerDuration',
 } as const;
+
+/** The ranges that have columns. The last one is the range that charts and summaries show. */
+export const listRangeSuffixes = (rows: readonly ElectionResultRow[]): readonly string[] =>
+  rows.some((row) => row.afterIntervention) ? ['AfterFault', 'AfterIntervention'] : ['AfterFault'];
 
 type Cell = string | number | null;
 
@@ -44,6 +48,7 @@ export function formatBatchResultsCsv(
   const answerKeys = rows.some(({ answer }) => answer)
     ? (['winner', 'total', 'duration'] as const)
     : [];
+  const ranges = listRangeSuffixes(rows);
   const fixed = 'seed traceHash startMs electedMs endMs downtimeMs rounds winner splitBrainMs';
   const header = formatCsvRow([
     ...fixed.split(' '),
@@ -57,7 +62,7 @@ export function formatBatchResultsCsv(
     ...answerKeys.map((key) => ANSWER_COLUMNS[key]),
     ...(extra[0] ?? []),
     ...['outageMs', 'twoActiveLeadersMs', 'ongoing'],
-    ...[...METRIC_IDS, 'ongoing'].map((id) => `${id}AfterFault`),
+    ...ranges.flatMap((range) => [...METRIC_IDS, 'ongoing'].map((id) => id + range)),
   ]);
   return [
     header,
@@ -87,8 +92,12 @@ export function formatBatchResultsCsv(
         row.outageMs ?? null,
         row.twoActiveLeadersMs ?? null,
         row.ongoing?.join(' ') ?? null,
-        ...METRIC_IDS.map((id) => row.afterFault?.[id] ?? null),
-        row.afterFault?.ongoing.join(' ') ?? null,
+        ...[row.afterFault, getDisplayed(row)]
+          .slice(0, ranges.length)
+          .flatMap((totals) => [
+            ...METRIC_IDS.map((id) => totals?.[id] ?? null),
+            totals?.ongoing.join(' ') ?? null,
+          ]),
       ]),
     ),
   ];

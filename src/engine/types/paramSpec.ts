@@ -63,8 +63,10 @@ export interface ParamSpec {
 export interface PublishedCurve {
   readonly param: string;
   readonly measure: 'outageMs';
-  /** A sentence that names the source and the setup for which the curve is valid. */
-  readonly description: string;
+  /** The ID of the algorithm's library scenario that has the measured setup. The curve is valid for no other. */
+  readonly scenarioId: string;
+  /** Where the curve was published, as a phrase. */
+  readonly source: string;
   /** The measured `value` for each value of the parameter. */
   readonly points: readonly { readonly at: Json; readonly value: number }[];
 }

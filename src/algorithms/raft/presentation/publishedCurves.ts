@@ -5,8 +5,8 @@ export const publishedCurves: readonly PublishedCurve[] = [
   {
     param: 'electionTimeoutMs',
     measure: 'outageMs',
-    description:
-      'The dashed line shows the median from Figure 16 of the extended Raft paper (five servers on a local network).',
+    scenarioId: 'raft/published-downtime',
+    source: 'Figure 16 of the extended Raft paper',
     // The upper graph, read from `leaderelection/benchmarks-randomness.svg` in
     // github.com/ongardie/dissertation (1,000 crashes each).
     points: [

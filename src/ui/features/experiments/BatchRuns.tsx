@@ -2,8 +2,10 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import type { PublishedCurve } from '../../../engine/protocol';
 import type { ClusterComparisonRow } from '../../../experiments/clusterComparison';
 import { buildScenarioForResultRow } from '../../../experiments/clusterComparison';
+import { formatSweepValues } from '../../../experiments/sweepSuggestions';
 import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
 import { hasIntervention } from '../../../measure/metrics';
 import { showNotice } from '../../state/stores/noticeStore';
@@ -14,14 +16,15 @@ import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { listExerciseDifferences } from '../../../session/exercises/exerciseDifferences';
-import { experimentChoiceStore } from '../../state/stores/experimentChoiceStore';
+import { experimentChoiceStore, openExperiments } from '../../state/stores/experimentChoiceStore';
+import { Button } from '../../components/Button';
 import { Select } from '../../components/forms/Select';
 import { Table } from '../../components/Table';
 import { ExportButton } from '../notices/ExportButton';
 import { countRunsWithSkippedCommands } from '../../../experiments/statistics';
 import { downloadText } from '../../lib/download';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
-import { explainSweepChart, SweepChart } from './SweepChart';
+import { explainSweepChart, findCurves, SweepChart } from './SweepChart';
 import { ChartExportButtons } from './ChartExportButtons';
 import { buildExperimentCsv } from './experimentCsv';
 import { DotPlot } from './DotPlot';
@@ -31,6 +34,7 @@ import { getExperimentMetrics } from './experimentMetrics';
 import type { ExperimentState, ExperimentResultGroup } from './experimentStore';
 import { experimentStore, hasSeveralClusters } from './experimentStore';
 import { ExperimentForm } from './ExperimentForm';
+import { updateExperimentForm } from './experimentFormStore';
 import { PropertyResults } from './PropertyResults';
 import { listPercentileHeaders, PercentileCells } from './PercentileColumns';
 import type { ExperimentCluster } from './planExperiment';
@@ -52,6 +56,14 @@ async function openRun(app: App, { report }: ExperimentResultGroup, row: Cluster
   opened.controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
   const way = { key: 'batch.back', go: () => pageStore.setState({ dialog: 'batch' }) };
   showNotice({ key: 'notice.batchRun', values: { seed: row.seed }, tone: 'info', way });
+}
+
+/** Opens the scenario for which a curve was published, and sweeps it over the curve's values. */
+async function repeatPublishedSweep(app: App, { scenarioId, param, points }: PublishedCurve) {
+  pageStore.setState({ dialog: null });
+  await app.modes.navigate({ kind: 'scenario', id: scenarioId });
+  updateExperimentForm({ over: param, values: formatSweepValues(points.map(({ at }) => at)) });
+  openExperiments({ kind: 'sweep', isRequested: true });
 }
 
 export function BatchRuns({ isSweep }: { readonly isSweep: boolean }): ReactNode {
@@ -132,6 +144,7 @@ function ExperimentResults(): ReactNode {
   const notes = listNotes(t, state);
   const faults = describeFaults(t, first.report.scenario);
   const chart = <ResultChart state={state} metric={metric} metrics={metrics} />;
+  const offered = state.over === null ? undefined : findCurves(points, state.over, metric).offered;
   const { title, how } = getChartTexts(t, state, getMetricName(metric), metric, times);
   return (
     <section className="stack stack--loose stack--start" aria-busy={progress !== null}>
@@ -147,6 +160,14 @@ function ExperimentResults(): ReactNode {
       </p>
       <Notes state={state} notes={notes} />
       {chart}
+      {offered && (
+        <p>
+          {t('batch.published.other', { source: offered.source })}{' '}
+          <Button variant="link" onPress={() => void repeatPublishedSweep(app, offered)}>
+            {t('batch.published.repeat')}
+          </Button>
+        </p>
+      )}
       <PropertyResults points={points} onOpen={(point, row) => void openRun(app, point, row)} />
       <div className="row">
         <ExportButton
@@ -163,6 +184,7 @@ function ExperimentResults(): ReactNode {
           title={title}
         />
       </div>
+      <p>{t('batch.column', { column: metric.column })}</p>
     </section>
   );
 }

@@ -5,9 +5,11 @@
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import type { PublishedCurve } from '../../../engine/protocol';
 import {
   findPublishedReferenceCurves,
   getCurveValue,
+  hasPublishedSetup,
 } from '../../../experiments/publishedReferenceCurves';
 import { groupBy } from '../../../lib/collections/groupBy';
 import { formatSweepValue } from './experimentLabels';
@@ -37,16 +39,21 @@ interface Props {
 }
 
 /** A published curve describes one algorithm, and would look like another cluster in a comparison. */
-function findCurve(
+export function findCurves(
   points: Props['points'],
   over: string,
   metric: ExperimentMetric,
-): ReturnType<typeof findPublishedReferenceCurves>[number] | undefined {
-  const scenario = hasSeveralClusters(points) ? undefined : points[0]?.report.scenario;
-  return (
-    scenario &&
-    findPublishedReferenceCurves(scenario, over).find((one) => one.measure === metric.id)
+): { readonly drawn?: PublishedCurve; readonly offered?: PublishedCurve } {
+  const [first] = points;
+  if (first === undefined || hasSeveralClusters(points)) return {};
+  const { scenario } = first.report;
+  const curve = findPublishedReferenceCurves(scenario, over).find(
+    (one) => one.measure === metric.id,
   );
+  if (curve === undefined) return {};
+  return hasPublishedSetup(curve, scenario, first.algorithm)
+    ? { drawn: curve }
+    : { offered: curve };
 }
 
 export function explainSweepChart(
@@ -56,7 +63,8 @@ export function explainSweepChart(
   metric: ExperimentMetric,
 ): string {
   const how = t(hasSeveralClusters(points) ? 'batch.bands.compared' : 'batch.bands.how');
-  return `${how} ${findCurve(points, over, metric)?.description ?? ''}`;
+  const { drawn } = findCurves(points, over, metric);
+  return drawn ? `${how} ${t('batch.published.line', { source: drawn.source })}` : how;
 }
 
 export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNode {
@@ -73,7 +81,7 @@ export function SweepChart({ points, over, sweepLabel, metric }: Props): ReactNo
     value,
     label: formatSweepValue(t, value),
   }));
-  const curve = findCurve(points, over, metric);
+  const curve = findCurves(points, over, metric).drawn;
   const published = values.flatMap(({ value }) => {
     const y = curve ? getCurveValue(curve, value) : null;
     return y === null ? [] : [{ x: value, y }];

@@ -3,6 +3,7 @@ import { getShownAnswer } from '../../../experiments/getShownAnswer';
 import type { DurationUnit } from '../../../i18n/timeFormatter';
 import { chooseDurationUnit } from '../../../i18n/timeFormatter';
 import type { ElectionResultRow } from '../../../experiments/batchRunner';
+import { ANSWER_COLUMNS, listRangeSuffixes } from '../../../experiments/resultsCsv';
 import type { BatchStatisticsReport, MetricDistribution } from '../../../experiments/statistics';
 import {
   computeDistribution,
@@ -15,6 +16,8 @@ import type { Scenario } from '../../../scenario/types';
 
 interface MetricDefinition {
   readonly id: string;
+  /** The CSV column that has the values of `getValue`. */
+  readonly column: string;
   /** Absent for an answer or a workload's metric, which cover the whole run. */
   readonly builtIn?: Metric;
   /** The metric's name in the workload, or null for a built-in metric. */
@@ -29,8 +32,12 @@ export interface ExperimentMetric extends MetricDefinition {
   readonly unit: DurationUnit | null;
 }
 
-const defineBuiltInMetric = (id: MetricId): MetricDefinition => ({
+const defineBuiltInMetric = (
+  id: MetricId,
+  rows: readonly ElectionResultRow[],
+): MetricDefinition => ({
   id,
+  column: `${id}${listRangeSuffixes(rows).at(-1)}`,
   builtIn: METRICS[id],
   workloadMetric: null,
   getValue: (row) => readDisplayedMetric(row, id),
@@ -39,6 +46,7 @@ const defineBuiltInMetric = (id: MetricId): MetricDefinition => ({
 
 const ANSWER_METRICS = (['total', 'duration'] as const).map((key): MetricDefinition => ({
   id: `answer.${key}`,
+  column: ANSWER_COLUMNS[key],
   workloadMetric: null,
   getValue: ({ answer }) => answer![key],
   measure: ({ measures }) => measures.answer?.[key] ?? computeDistribution([]),
@@ -51,6 +59,7 @@ export function getExperimentMetrics(
   const workloadMetrics = Object.keys(reports[0]?.measures.workload ?? {}).map(
     (name): MetricDefinition => ({
       id: `workload.${name}`,
+      column: name,
       workloadMetric: name,
       getValue: (row) => readWorkloadMetric(row, name),
       measure: (report) => report.measures.workload?.[name] ?? computeDistribution([]),
@@ -59,10 +68,11 @@ export function getExperimentMetrics(
   const areExercises = reports.every(({ measures, scenario }) =>
     getShownAnswer(measures, [scenario]),
   );
+  const rows = reports.flatMap(({ perRun }) => perRun);
   // An exercise shows its answer in place of the election messages.
   const builtIn = listComparableMetrics(reports.map(({ scenario }) => scenario))
     .filter((id) => !areExercises || id !== 'electionMessages')
-    .map(defineBuiltInMetric);
+    .map((id) => defineBuiltInMetric(id, rows));
   return [...(areExercises ? ANSWER_METRICS : []), ...builtIn, ...workloadMetrics].map((metric) => {
     const longest = reports
       .map(metric.measure)

@@ -10,14 +10,18 @@ import { algorithm as consul } from '../../../algorithms/consul/index';
 import { algorithm as raft } from '../../../algorithms/raft/index';
 import { algorithm as ring } from '../../../algorithms/ring/index';
 import { BATCH_JOB_HANDLERS } from '../../../experiments/batchJobHandlers';
+import { unwrap } from '../../../lessons/testing/loadTestLesson';
 import type { Scenario } from '../../../scenario/types';
+import { findScenarioLibraryEntry } from '../../../scenario/library/scenarioLibrary';
 import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
 import type { PoolWorker } from '../../lib/workers/workerPool';
 import { createWorkerPool } from '../../lib/workers/workerPool';
+import { buildExperimentCsv } from './experimentCsv';
 import { listSweepHints } from './experimentLabels';
 import { getExperimentMetrics } from './experimentMetrics';
 import type { ExperimentRequest } from './planExperiment';
 import { runExperiment, experimentStore, stopExperiment } from './experimentStore';
+import { findCurves } from './SweepChart';
 
 const CRASH: Scenario = {
   v: 2,
@@ -230,4 +234,46 @@ it('keeps the time of a fault after the first leader, and notes where the real s
   const { points, deviations } = experimentStore.getState();
   expect(points[0]?.report.perRun.map(({ startMs }) => startMs)).toEqual([30_000, 30_000]);
   expect(deviations).toEqual([expect.stringContaining('health check')]);
+});
+
+it.each([
+  ['drawn', {}],
+  ['drawn', { seed: '3', untilMs: 900, name: 'Mine' }],
+  ['offered', { network: { delayMs: 20 } }],
+  ['offered', { params: { heartbeatMs: 30 } }],
+  ['offered', { commands: CRASH.commands! }],
+])('a published curve is %s for its scenario with the changes %j', async (how, changes) => {
+  const entry = await findScenarioLibraryEntry('raft/published-downtime');
+  const scenario = { ...unwrap(entry!.load()).scenario, ...changes };
+  const over = { name: 'electionTimeoutMs', values: [[150, 200]] };
+  await runExperiment(
+    { ...REQUEST, runs: 1, over, clusters: [{ name: 'Raft', scenario, algorithm: raft }] },
+    createPoolFactory(() => createFakeWorker()),
+  );
+  const { points } = experimentStore.getState();
+  const [outage] = getExperimentMetrics(points.map(({ report }) => report));
+  expect(Object.keys(findCurves(points, over.name, outage!))).toEqual([how]);
+});
+
+it.each([
+  ['a fault', { commands: [{ atMs: 600, do: 'crash', node: 'leader' }] }],
+  ['a forced timeout', { commands: [{ atMs: 600, do: 'timeout', node: ['n1', 'n2'] }] }],
+  ['a workload', { workload: { kind: 'payments' } }],
+  ['textbook timing', { timing: 'textbook', commands: [{ atMs: 0, do: 'timeout', node: 'n2' }] }],
+] as const)('with %s, each metric names the CSV column that has its values', async (_, changes) => {
+  const scenario: Scenario = { ...CRASH, ...changes };
+  const algorithm = scenario.workload
+    ? (await loadAlgorithmWithWorkload('raft', 'payments'))!
+    : raft;
+  await runExperiment(
+    { ...REQUEST, runs: 1, clusters: [{ name: 'Raft', scenario, algorithm }] },
+    createPoolFactory(() => createFakeWorker()),
+  );
+  const state = experimentStore.getState();
+  const { report } = state.points[0]!;
+  const [header, cells] = buildExperimentCsv(state)
+    .split('\r\n')
+    .map((line) => line.split(','));
+  for (const { column, getValue } of getExperimentMetrics([report]))
+    expect(Number(cells![header!.indexOf(column)]), column).toBe(getValue(report.perRun[0]!));
 });
