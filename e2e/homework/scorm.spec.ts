@@ -213,7 +213,7 @@ test(
     await lms.frame.getByRole('radio', { name: findBullyWinner(givens), exact: true }).check();
     await lms.button('Check answer').click();
     await lms.visitAgain();
-    await expect(lms.frame.getByText('1 of 1 correct')).toBeVisible();
+    await expect(lms.frame.getByText('1 correct of 1 answered')).toBeVisible();
     await lms.button('Next').click();
     await lms.frame.getByRole('textbox').fill('999');
     await lms.button('Check answer').click();

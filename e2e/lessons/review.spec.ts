@@ -11,6 +11,8 @@ const QUESTIONS = [
   { title: 'Restart of the highest node', wrong: /^Follow n4$/, right: /^Take over at once$/ },
 ];
 
+const TWO_MISSED = /0 of \d+ correct 2\smissed/;
+
 test(
   'two missed questions move to a fresh browser by link, and Review clears them',
   FULL,
@@ -28,7 +30,7 @@ test(
     await expect(lesson.sceneList).toHaveText(/^(\d+) of \1$/);
     await lesson.leaveScene();
     await lesson.exit.click();
-    await expect(new LearnPage(first).unit('Bully')).toContainText('0 of 2 correct 2 missed');
+    await expect(new LearnPage(first).unit('Bully')).toContainText(TWO_MISSED);
     await first.button('Continue on another device').click();
     await expect(first.dialog.getByRole('img', { name: 'QR code of the link' })).toBeVisible();
     const link = await first.dialog.getByRole('textbox', { name: 'Link' }).inputValue();
@@ -54,7 +56,7 @@ test(
       await expect(second.dialog).toContainText('The results of 2 questions');
       await second.button('Add progress').click();
       await expect(other).toHaveURL(/#learn$/);
-      await expect(learn.unit('Bully')).toContainText('0 of 2 correct 2 missed');
+      await expect(learn.unit('Bully')).toContainText(TWO_MISSED);
       await learn.activity('Start review').click();
       for (const { title, right } of QUESTIONS) {
         await expect(review.title).toContainText(title);
@@ -65,7 +67,7 @@ test(
       await second.button('Start the test').click();
       await expect(review.sceneList).toHaveText('1 of 10');
       await review.exit.click();
-      await expect(learn.unit('Bully')).toContainText('2 of 2 correct');
+      await expect(learn.unit('Bully')).toContainText(/2 of \d+ correct/);
       await expect(learn.unit('Bully')).not.toContainText('missed');
       await expect(learn.activity('Start the test')).toBeVisible();
     } finally {

@@ -27,7 +27,7 @@ export const quizMeTexts = {
   'quizMe.done': 'No new decisions ahead',
   'quizMe.doneHint':
     'For more questions, crash a node, partition the network or open another scenario.',
-  'quizMe.score': 'You answered {{right}} of {{answered}} correctly.',
+  'quizMe.score': 'You answered {{right}} of {{all}} correctly.',
   'quizMe.restart': 'Start over',
   'quizMe.noAlgorithm':
     'Quiz me has no questions for this algorithm. Choose Bully, Ring, Successor watch, Chubby voting or Raft.',

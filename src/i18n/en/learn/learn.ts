@@ -16,7 +16,7 @@ export const learnTexts = {
   'learn.scene': 'scene\u00a0{{at}}\u00a0of\u00a0{{of}}',
   'learn.done': '{{done}} of {{all}} completed',
   'learn.scoreRule': 'Each question counts by your latest attempt',
-  'learn.score': '{{correct}} of {{answered}}',
+  'learn.score': '{{correct}} of {{all}}',
   'learn.correct': 'correct',
   'learn.missed': '{{count}}\u00a0missed',
   'learn.untried': '{{count}}\u00a0not\u00a0tried',

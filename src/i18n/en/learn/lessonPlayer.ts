@@ -28,6 +28,7 @@ export const lessonPlayerTexts = {
   'lesson.solution': 'Worked solution',
   'lesson.another': 'Another one',
   'lesson.tally': '{{right}} of {{all}} correct',
+  'lesson.practiceTally': '{{right}} correct of {{answered}} answered',
   'lesson.topics': 'Change topic',
   'lesson.answerFollows': 'Watch the run play. The answer follows.',
   'lesson.play': 'Play',

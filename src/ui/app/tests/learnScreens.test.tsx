@@ -6,15 +6,20 @@ import type { ReactNode } from 'react';
 import { expect, it, vi } from 'vitest';
 import { learnTexts } from '../../../i18n/en/learn/learn';
 import { lessonPlayerTexts } from '../../../i18n/en/learn/lessonPlayer';
+import { computeCorrectResponse } from '../../../lessons';
 import { encodeLessonLink } from '../../../lessons/lessonLinkEncoding';
 import { unwrap } from '../../../lessons/testing/loadTestLesson';
+import { finishTest, setTestAnswer } from '../../features/lesson/control/testAnswers';
 import { LessonEndScreen } from '../../features/lesson/player/LessonEndScreen';
+import { ReviewEndScreen } from '../../features/lesson/player/ReviewEndScreen';
 import { SubmissionScreen } from '../../pages/learn/homework/SubmissionScreen';
 import { ActivityLink } from '../../pages/learn/overview/ActivityList';
 import { LearnPage } from '../../pages/learn/overview/LearnPage';
+import { ActivityScore } from '../../pages/learn/overview/Scores';
 import * as pageWidth from '../../lib/pageWidth';
 import { topics } from '../../state/catalog/syllabusProgress';
 import { AppContext } from '../../state/context/appContext';
+import { listQuestions, readResults, recordResult } from '../../state/review/questionResults';
 import { loadStudentWork, saveWork } from '../../state/stores/homeworkStore';
 import { getLessonStore } from '../../state/stores/lessonStore';
 import { initPageTranslations } from '../startup/i18nSetup';
@@ -78,4 +83,24 @@ it('the end of a lesson has one way to the units, whether or not an activity fol
     const labels = listControls(markup).map(textContent);
     expect(labels.filter((label) => /all (units|lessons)/i.test(label))).toEqual(['See all units']);
   }
+});
+
+it('the results of a test count its skipped questions', async () => {
+  const tab = await openTab('#review=test');
+  setTestAnswer(tab.app, computeCorrectResponse(getActive(tab).run!));
+  finishTest(tab.app);
+  expect(render(tab, <ReviewEndScreen activeLesson={getActive(tab)} />)).toContain(
+    '1 of 10 correct',
+  );
+});
+
+it('a lesson’s score counts the questions that were not tried', async () => {
+  const tab = await openTab('#learn');
+  const { lesson } = topics.find((one) => one.lesson.id === 'raft')!;
+  const questions = listQuestions(lesson);
+  recordResult(questions[0]!.key, true);
+  const markup = render(tab, <ActivityScore activity={lesson} results={readResults()} />);
+  expect(textContent(parseDocument(markup))).toMatch(
+    `1 of ${questions.length} correct ${questions.length - 1}\u00A0not`,
+  );
 });

@@ -75,7 +75,13 @@ it('resets the streak at a mistake, keeps it at a skip, and scores a question on
   await answerAndContinue('right');
   expect(getQuiz().score.getState().streak).toBe(2);
   await answerAndContinue('wrong');
-  expect(getQuiz().score.getState()).toEqual({ streak: 0, best: 2, right: 2, answered: 3 });
+  expect(getQuiz().score.getState()).toEqual({
+    streak: 0,
+    best: 2,
+    right: 2,
+    answered: 3,
+    skipped: 1,
+  });
 });
 
 it('reveals, goes back and continues with a remote', async () => {

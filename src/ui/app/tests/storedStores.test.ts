@@ -57,8 +57,8 @@ const EXAMPLES: Record<Name<DeclaredLocalKey | DeclaredTabKey>, ReturnType<typeo
   ),
   quiz: example(
     interruptedQuizStore,
-    { run: 1, score: { streak: 1, best: 1, right: 1, answered: 1 }, revealed: [7] },
-    { run: 2, score: { streak: 0, best: 0, right: 0, answered: 1 }, revealed: [] },
+    { run: 1, score: { streak: 1, best: 1, right: 1, answered: 1, skipped: 1 }, revealed: [7] },
+    { run: 2, score: { streak: 0, best: 0, right: 0, answered: 1, skipped: 0 }, revealed: [] },
   ),
   test: example(
     latestTestStore,

@@ -200,12 +200,12 @@ function Answered({
 
 function Resting({ quiz, isDone }: { readonly quiz: Quiz; readonly isDone: boolean }): ReactNode {
   const { t } = useTranslation();
-  const { right, answered } = useStore(quiz.score);
+  const { right, answered, skipped } = useStore(quiz.score);
   return (
     <>
       <Body title={t(isDone ? 'quizMe.done' : 'quizMe.paused')} isPolite>
         <p id="quiz-detail">
-          {answered > 0 && <b>{t('quizMe.score', { right, answered })} </b>}
+          {answered > 0 && <b>{t('quizMe.score', { right, all: answered + skipped })} </b>}
           {t(isDone ? 'quizMe.doneHint' : 'quizMe.pausedHint')}
         </p>
       </Body>

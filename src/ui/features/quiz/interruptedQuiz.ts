@@ -6,7 +6,13 @@ const count = z.int().check(z.minimum(0));
 const schema = z.object({
   /** A hash of the run. */
   run: z.number(),
-  score: z.object({ streak: count, best: count, right: count, answered: count }),
+  score: z.object({
+    streak: count,
+    best: count,
+    right: count,
+    answered: count,
+    skipped: z.prefault(count, 0),
+  }),
   /** The events whose answers were shown. */
   revealed: z.array(count),
 });

@@ -24,7 +24,7 @@ export type QuizView =
 
 export class Quiz {
   readonly view = createStore<QuizView>(() => ({ phase: 'paused' }));
-  readonly score = createStore(() => ({ streak: 0, best: 0, right: 0, answered: 0 }));
+  readonly score = createStore(() => ({ streak: 0, best: 0, right: 0, answered: 0, skipped: 0 }));
   /** The questions whose answers have been shown since the run last changed, in event order. */
   private asked: readonly Question[] = [];
   /** The events of those questions, also after a rewind. Only a first answer scores. */
@@ -78,7 +78,7 @@ export class Quiz {
 
   restart(): void {
     this.revealed.clear();
-    this.score.setState({ streak: 0, right: 0, answered: 0 });
+    this.score.setState({ streak: 0, right: 0, answered: 0, skipped: 0 });
     this.app.controls.toStart();
     this.playToNextQuestion();
   }
@@ -88,17 +88,17 @@ export class Quiz {
     if (view.phase !== 'asking') return;
     const { question } = view;
     const event = question.step.event.number;
-    if (choice !== null && !this.revealed.has(event))
-      this.score.setState(({ streak, best, right, answered }) =>
-        choice === question.answer
-          ? {
-              streak: streak + 1,
-              best: Math.max(best, streak + 1),
-              right: right + 1,
-              answered: answered + 1,
-            }
-          : { streak: 0, answered: answered + 1 },
-      );
+    if (!this.revealed.has(event))
+      this.score.setState(({ streak, best, right, answered, skipped }) => {
+        if (choice === null) return { skipped: skipped + 1 };
+        if (choice !== question.answer) return { streak: 0, answered: answered + 1 };
+        return {
+          streak: streak + 1,
+          best: Math.max(best, streak + 1),
+          right: right + 1,
+          answered: answered + 1,
+        };
+      });
     this.revealed.add(event);
     this.asked = [...this.asked, question];
     this.show({ phase: 'answered', question, choice });

@@ -37,7 +37,10 @@ export function PracticeStatus({
       <span>
         {results.length === 0
           ? t('lesson.practice')
-          : t('lesson.tally', { right: results.filter(Boolean).length, all: results.length })}
+          : t('lesson.practiceTally', {
+              right: results.filter(Boolean).length,
+              answered: results.length,
+            })}
       </span>
       {!isScormPackage && (
         <Button

@@ -39,7 +39,7 @@ export function ReviewEndScreen({
               ? t('lesson.testAnswered', counts)
               : answers.length === 0
                 ? t('lesson.noAnswers')
-                : t('lesson.tally', { right: answers.filter(Boolean).length, all: answers.length })}
+                : t('lesson.tally', { right: answers.filter(Boolean).length, all: scenes.length })}
           </p>
           <p>{t(isRunning ? 'lesson.testChange' : 'lesson.reviewEnd')}</p>
         </div>

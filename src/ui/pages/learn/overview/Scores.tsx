@@ -21,11 +21,12 @@ export function useResults(): Results {
   return readResults();
 }
 
-function ScoreText({ score: { correct, answered } }: { readonly score: Score }): ReactNode {
+function ScoreText({ score }: { readonly score: Score }): ReactNode {
   const { t } = useTranslation();
+  const { correct, answered, untried } = score;
   return (
     <span className="score">
-      <b>{t('learn.score', { correct, answered })}</b> {t('learn.correct')}
+      <b>{t('learn.score', { correct, all: answered + untried })}</b> {t('learn.correct')}
     </span>
   );
 }
