@@ -51,7 +51,7 @@ const LOG_CONVENTIONS: readonly Convention[] = [
     label: 'Lost entries are resent',
     options: [
       { value: 'reply', label: 'after the reply to a heartbeat' },
-      { value: 'heartbeat', label: 'with the next heartbeat (paper)' },
+      { value: 'heartbeat', label: 'with the next heartbeat' },
     ],
     recommended: 'heartbeat',
     isAboutLog: true,

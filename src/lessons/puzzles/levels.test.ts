@@ -1,5 +1,6 @@
 /** Plays each level of "Be the network" with its solution, without its bug, and at random. */
 import { describe, expect, it } from 'vitest';
+import { algorithm as raft } from '../../algorithms/raft/index';
 import { RandomStream } from '../../lib/seededRandomStream';
 import { getClusterStatus } from '../../measure/clusterStatus';
 import { describeMove } from '../../narration/steps/describeMove';
@@ -92,10 +93,36 @@ describe('“The echo”', () => {
     expect(getClusterStatus(solve()).conflicting).toEqual(['n1', 'n2']);
   });
 
+  it('hints that a server can vote until it has voted, even if it knows the term', () => {
+    const run = createSession(loaded.scenario, loaded.algorithm);
+    seekSessionToPosition(run, from);
+    const heartbeat = { do: 'timeout', node: 'n1', timer: 'heartbeat' } as const;
+    playMove(run, heartbeat);
+    playMoves(run, 'deliver n1>n2');
+    expect(run.world.node('n2').belief).toMatchObject({ leader: 'n1', attempt: 1 });
+    playMoves(run, 'timeout n5, deliver n5>n2');
+    expect(run.world.node('n2').state).toMatchObject({
+      stable: { currentTerm: 1, votedFor: 'n5' },
+    });
+    expect(loaded.scene.task!.hint).toMatch(/^Only a server that has not voted in term 1/);
+  });
+
   it('says that the real rule ignores the copy', async () => {
     const { run, moves } = (await replayWithRealRule(solve()))!;
     expect(formatRow(describeMove(run, moves.at(-1)!))).toBe('n2 ignores a repeated vote');
   });
+});
+
+it('“The lost write” calls a write committed once a majority stores it, before the leader knows', () => {
+  const { loaded, from } = levels[7]!;
+  const { bug: _, ...scenario } = loaded.scenario;
+  const run = createSession(scenario, raft);
+  seekSessionToPosition(run, from);
+  playMove(run, { do: 'request', node: 'n1', op: { put: ['y', '7'] } });
+  // No reply reaches n1, yet the server without the write can no longer win.
+  playMoves(run, 'deliver n1>n3#2, crash n1, timeout n2, deliver n2>n3');
+  expect(run.world.node('n3').state).toMatchObject({ stable: { currentTerm: 2, votedFor: null } });
+  expect(loaded.scene.say).toMatch(/committed\*\* once a majority stores it\. n1 learns/);
 });
 
 /** The player picks any allowed move, and has twice as many moves as the solution. */

@@ -98,7 +98,7 @@ export const params = {
     isConvention: true,
     label: 'Lost entries are resent',
     help: 'Whether a heartbeat carries the entries that a follower has not acknowledged.',
-    source: 'Raft section 5.3',
+    source: 'Raft section 5.3 leaves the timing open. The heartbeats of section 5.2 are empty',
   },
   checkQuorum: {
     default: false,

@@ -4,6 +4,7 @@ import { loadScenarioDocument } from '../../../scenario/loadScenario';
 import { computeExerciseAnswer } from '../../../session/exercises/exerciseAnswer';
 import type { ServerLogAnswer } from '../../../session/exercises/logAnswer';
 import { runScenarioDocument } from '../../../session/testing/runScenarioDocument';
+import { exercises } from '../exercise';
 
 const PAPER = { backtracking: 'one', commitNotice: 'heartbeat', resend: 'heartbeat' };
 
@@ -163,4 +164,15 @@ it.each([
     initial: { logs: parseLogs(logs) },
   });
   expect(computeExerciseAnswer(run)?.log?.safeIndex).toBe(safeIndex);
+});
+
+it('attributes to the paper only the options that it prescribes, and not when entries are resent', () => {
+  const attributed = exercises['default']!.conventions.flatMap(({ id, options }) =>
+    options.filter(({ label }) => label.includes('paper')).map(({ value }) => `${id} ${value}`),
+  );
+  expect(attributed).toEqual([
+    'rejectedCandidate candidate',
+    'backtracking one',
+    'commitNotice heartbeat',
+  ]);
 });
