@@ -1,5 +1,6 @@
 /** Checks the lesson Compare all five against its runs. Its own conditions could see only the first cluster. */
 import { expect, it } from 'vitest';
+import type { WorldView } from '../engine/protocol';
 import { withDetection } from '../scenario/editing/matchedDetection';
 import { menuGroups } from '../scenario/library/algorithmCatalog';
 import { FIVE_WAYS, FIVE_WAYS_DETECTION_MS } from '../scenario/library/fiveWaysComparison';
@@ -50,16 +51,19 @@ it('explains Ring’s 40 messages by four elections of two trips each', () => {
   expect([count('ELECTION'), count('ELECTED')]).toEqual([4 * 5, 4 * 5]);
 });
 
-/** The established leaders of each cluster at the end of a scene. */
-function listLeaders(title: string): readonly (readonly string[])[] {
+/** Each cluster at the end of a scene. */
+function listWorlds(title: string): readonly WorldView[] {
   const loaded = scenes.find(({ scene }) => scene.title === title)!;
   const { us } = finishSceneDryRun(loaded).until!;
   return [loaded, ...loaded.beside!].map(({ scenario, algorithm }) => {
     const run = createSession(scenario, algorithm);
     run.seekUs(us);
-    return run.world.leaderships.map(({ node }) => node);
+    return run.world;
   });
 }
+
+const listLeaders = (title: string): readonly (readonly string[])[] =>
+  listWorlds(title).map(({ leaderships }) => leaderships.map(({ node }) => node));
 
 /** Counts the messages of an election that the lowest node starts, or the leader's watcher if nodes have one. */
 async function countMessages({ algorithm, params }: Scenario, nodes: number): Promise<number> {
@@ -85,6 +89,9 @@ it('gives the lecture’s table the facts of these runs', async () => {
     'The leader is cut off',
     'The price of a majority',
   ].map(listLeaders);
+  const hasTwoClaimants = listWorlds('The leader is cut off').map(
+    (world) => world.candidates.filter((id) => world.node(id).belief.leader === id).length > 1,
+  );
   const rows = FIVE_WAYS.map(async (scenario, at) => {
     const growth = (await countMessages(scenario, 20)) / (await countMessages(scenario, 10));
     return [
@@ -92,7 +99,11 @@ it('gives the lecture’s table the facts of these runs', async () => {
       crash![at]![0] === 'n4' ? 'Highest live ID' : 'A majority’s choice',
       ['O(1)', 'O(n)', 'Up to O(n²)'][Math.round(Math.log2(growth))],
       restart![at]![0] === 'n5' ? 'It takes over' : 'It follows',
-      ['No leader', 'One active leader', '**Two leaders**'][partition![at]!.length],
+      [
+        'No leader',
+        hasTwoClaimants[at] ? 'Only one can commit' : 'One active leader',
+        '**Two leaders**',
+      ][partition![at]!.length],
       ['**No leader**', 'Elects a leader'][minority![at]!.length],
     ];
   });

@@ -1,8 +1,12 @@
 /** Checks both editions of "Five ways to elect a leader". */
 import { expect, it } from 'vitest';
+import { glossaryTexts } from '../i18n/en/glossary';
 import { countWords } from '../lib/wordLimit';
+import { buildRunSummary } from '../session/runSummary';
+import { runScenarioDocument } from '../session/testing/runScenarioDocument';
 import { FIVE_WAYS_LECTURE, FIVE_WAYS_SECOND_EDITION } from './fiveWaysLecture';
 import { loadLectureScenes } from './lectures';
+import { loadBuiltInLesson } from './lessonCatalog';
 
 const RELEASED_TITLES = [
   'Bully',
@@ -81,4 +85,26 @@ it('gives its own scenes texts that a slide shows in full', () => {
   const texts = entries.flatMap((one) => (typeof one === 'object' && 'say' in one ? one.say! : []));
   expect(texts.length).toBeGreaterThan(20);
   expect(texts.filter((text) => countWords(text) > 30)).toEqual([]);
+});
+
+it('defines safety so that Raft has it, although a replaced leader still charges a customer', async () => {
+  const run = await runScenarioDocument({
+    algorithm: 'raft',
+    nodes: 3,
+    initial: { leader: 'n2' },
+    workload: { kind: 'payments' },
+    commands: [{ atMs: 50, do: 'partition', groups: [['n2'], ['n1', 'n3']] }],
+    untilMs: 2000,
+  });
+  expect(run.selfBeliefs.filter(({ toUs }) => toUs === null)).toHaveLength(2);
+  expect(buildRunSummary(run).workload!['doubleCharges']).toBeGreaterThan(0);
+
+  const lectures = [FIVE_WAYS_LECTURE, FIVE_WAYS_SECOND_EDITION].map(loadLectureScenes);
+  const lessons = ['raft', 'course/compare-all-five', 'course/ten-minutes'].map(loadBuiltInLesson);
+  for (const { lesson } of await Promise.all([...lectures, ...lessons])) {
+    const shown = [lesson.end, ...lesson.scenes.flatMap(({ say, table }) => [say, table])].join();
+    expect(shown, lesson.title).not.toMatch(/leader (acts )?at a time|for a moment|must never act/);
+    expect(shown, lesson.title).toMatch(/replaced leader (may still|needs fencing)/);
+  }
+  expect(glossaryTexts['term.staleLeader.text']).toContain('fencing');
 });

@@ -85,7 +85,7 @@ const RAFT_TERMS: readonly OwnScene[] = [
     title: 'The next term elects one',
     continues: true,
     until: { atMs: 790 },
-    say: 'Each candidate waits for a new random timeout. {{leader}} is first, and wins term {{attempt}}. n5 is still in term 1, but can commit nothing.',
+    say: 'Each candidate waits for a new random timeout. {{leader}} wins term {{attempt}}. n5 still believes that it leads term 1, but cannot commit. Raft promises one leader **per term**.',
     notes:
       'Terms are a logical clock. The diagram starts each term when the first server enters it, but the others learn of it later, or never.',
   },
@@ -94,7 +94,7 @@ const RAFT_TERMS: readonly OwnScene[] = [
     continues: true,
     until: { atMs: 870 },
     show: { diagram: 'roles' },
-    say: 'The partition heals. n5 sees a higher term, and steps down to follower.',
+    say: 'The partition heals. n5 sees a higher term, and steps down. Until then, it could still charge a customer, unless the bank rejects older terms (**fencing**).',
     notes:
       'Compare Figure 4 of the Raft paper. Ask which arrow is missing: no follower becomes the leader without an election.',
   },

@@ -59,12 +59,12 @@ export const REQUIREMENTS: OwnScene = {
   textOnly: true,
   table: [
     'Requirement | In general | In an election | Violated by',
-    'Safety | Nothing bad ever happens | At most one leader acts at a time | Two leaders, even for a moment',
+    'Safety | Nothing bad ever happens | Only one leader’s decisions take effect | Two leaders that both commit writes',
     'Liveness | Something good eventually happens | All live nodes eventually follow one live leader | An election that never ends',
   ],
-  say: 'Either is easy alone: elect nobody, or let the next node take over at any doubt. An algorithm must give both.',
+  say: 'Either is easy alone: elect nobody, or take over at any doubt. An algorithm must give both. A replaced leader may still act, so others must reject it (**fencing**).',
   notes:
-    'Ask which of the two a finite run can be seen to violate. Only safety: a leader might still be elected later.',
+    'Ask which of the two a finite run can be seen to violate. Only safety: a leader might still be elected later. Two nodes may believe that they lead without violating safety. Raft, for example, promises one leader per term, and that only one can commit.',
 };
 
 export const SYSTEM_MODELS: OwnScene = {
@@ -78,7 +78,7 @@ export const SYSTEM_MODELS: OwnScene = {
   ],
   say: 'Bully, Ring and Successor watch assume a **synchronous** system. Chubby and Raft assume only **partial synchrony**, which fits real networks.',
   notes:
-    'The second row follows from the FLP result: if one node may crash, no deterministic algorithm always reaches consensus. Chubby’s leases also need clocks that run at nearly the same rate.',
+    'The second row follows from the FLP result: if one node may crash, no deterministic algorithm always reaches consensus. In the third, safety means that only one leader can commit, although a replaced one may still believe that it leads. Chubby’s leases also need clocks that run at nearly the same rate.',
 };
 
 export const AT_A_GLANCE = {
@@ -91,9 +91,9 @@ export const AT_A_GLANCE = {
     'Ring | Highest live ID | O(n) | It takes over | **Two leaders** | Elects a leader',
     'Successor watch | Highest live ID | O(n) | It takes over | **Two leaders** | Elects a leader',
     'Chubby voting | A majority’s choice | O(n) | It follows | One active leader | **No leader**',
-    'Raft | A majority’s choice | O(n) | It follows | One active leader | **No leader**',
+    'Raft | A majority’s choice | O(n) | It follows | Only one can commit | **No leader**',
   ],
-  say: 'A timeout cannot tell a crash from a partition. So an election either risks two leaders, or waits for a majority.',
+  say: 'A timeout cannot tell a crash from a partition. So an election either risks two active leaders, or waits for a majority. Even then, a replaced leader needs fencing.',
   notes:
     'Ask which column matters most for a database, and which for a job that may safely run twice. Students can try their own faults on Simulate, with Compare all five in the algorithm menu. The matching homework is on Teach.',
 } as const satisfies OwnScene;

@@ -145,7 +145,7 @@ export const glossaryTexts = {
 
   'term.leader.name': 'leader',
   'term.leader.text':
-    'The node that makes decisions on behalf of the cluster. An election algorithm aims to have exactly one leader at a time.',
+    'The node that makes decisions on behalf of the cluster. An election algorithm aims to have exactly one, but a replaced leader may still believe that it leads.',
 
   'term.lease.name': 'lease',
   'term.lease.text':
@@ -255,7 +255,7 @@ export const glossaryTexts = {
 
   'term.staleLeader.name': 'stale leader',
   'term.staleLeader.text':
-    'A node that still believes it is the leader but cannot act, because it is paused, its lease has expired or it can no longer get a majority.',
+    'A node that still believes it is the leader, although it is paused, its lease has expired or it can no longer get a majority. Its requests may still reach other services, which need fencing.',
 
   'term.staleRead.name': 'stale read',
   'term.staleRead.text':

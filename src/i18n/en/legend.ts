@@ -11,7 +11,7 @@ export const legendTexts = {
   'legend.claims': 'believes it is the leader',
   'legend.claims_majority': 'claims leadership (without a majority)',
   'legend.claims_component': 'claims leadership (not all agree)',
-  'legend.stale': 'stale leader (cannot act)',
+  'legend.stale': 'stale leader (believes it leads)',
   'legend.agreed': 'supporters (including itself) / all nodes',
   'legend.agreed_component': 'supporters (including itself) / reachable nodes',
   'legend.tally': 'votes received / all nodes',

@@ -29,7 +29,7 @@ export const plainRules: PlainRules = {
           ids: ['app:PY4'],
         },
         {
-          text: '**As the bank, on Charge:** charge the invoice. Only a fencing token or an idempotency key can stop a duplicate charge.',
+          text: '**As the bank, on Charge:** charge the invoice. Only a fencing token, or an idempotency key that all servers share, can stop a duplicate charge.',
           ids: ['PB3'],
         },
         {

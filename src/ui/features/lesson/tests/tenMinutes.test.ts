@@ -10,12 +10,14 @@ import { playLessonSceneWithCommands } from '../../../../lessons/sceneCheckRepor
 import { getSceneSeenBy } from '../../../../lessons/sceneSteps';
 import { STORY } from '../../../../lessons/syllabus';
 import { loadScene } from '../../../../lessons/testing/loadTestLesson';
+import { getCountAt } from '../../../../lib/collections/immutableCounterArray';
 import { findScenarioLibraryEntry } from '../../../../scenario/library/scenarioLibrary';
 import { parseShortLink } from '../../../../scenario/links/shortLinks';
 import type { Scenario } from '../../../../scenario/types';
 import { seekSessionToPosition } from '../../../../session/seekSessionToPosition';
 import { createSession } from '../../../../session/createSession';
 import type { Session } from '../../../../session/types';
+import type { DatabaseState } from '../../../../workloads/payments/protocol/types';
 import { readPanels } from '../../../../workloads/testing/readPanels';
 import { playLessonScene } from '../testing/playLessonScene';
 
@@ -193,4 +195,18 @@ it('links only to material that exists', async () => {
       to,
     ).toBeTruthy();
   }
+});
+
+it('recommends a lock and an idempotency key with the conditions under which they work', async () => {
+  const { table, say } = findScene('Which to choose').scene;
+  // n1 checks that it leads, freezes, and writes after n2 has taken over.
+  const title = 'A frozen leader wakes up';
+  const countMarks = async (fence: string): Promise<number> => {
+    const workload = { ...findScene(title).scenario.workload!, fence };
+    const { world } = await vary(title, { workload }, 3700);
+    return getCountAt((world.node('d1').state as DatabaseState).stable.paid, 0);
+  };
+  expect([await countMarks('none'), await countMarks('database')]).toEqual([2, 1]);
+  expect(table!.find((row) => row.includes('A lock'))).toMatch(/each write .* same transaction/);
+  expect(say).toMatch(/all servers send the same .*idempotency key/);
 });
