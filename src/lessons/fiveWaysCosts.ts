@@ -44,8 +44,8 @@ export const BULLY_CASES = [
     'best',
     createExercise(BULLY, ['n4']),
     3,
-    'n5 is down, and the next highest node notices first. It asks only n5, and announces itself: **n − 1** messages, here 4.',
-    'n counts the crashed node too. Many textbooks skip asking n5, and count n − 2.',
+    'n5 is down, and n4 notices first. It asks only n5, and announces itself: **n − 1** messages, here 4. Books that skip asking n5 count n − 2.',
+    'n counts the crashed node too.',
   ),
   {
     ...createCase(
@@ -154,7 +154,7 @@ export const COST_TABLE = {
     'Chubby voting | 2(n − 1) messages | 2n(n − 1) messages per round | All nodes ask at once',
     'Raft | 2(n − 1) messages | 2n(n − 1) messages per term | All nodes ask at once',
   ],
-  say: 'A vote can split any number of times, so Chubby and Raft have no upper bound. Random waits make repeats unlikely.',
+  say: 'Counts include messages to crashed nodes, but no pings or ACKs. A vote can split any number of times, so Chubby and Raft have no upper bound.',
   notes:
-    'Ask for the numbers at n = 5 and n = 1,000. Clusters that vote usually have three or five servers.',
+    'Random waits make repeated split votes unlikely. Books that count no message to the crashed leader have n − 2 as the best case of Bully. Ask for the numbers at n = 5 and n = 1,000. Clusters that vote usually have three or five servers.',
 } as const satisfies OwnScene;

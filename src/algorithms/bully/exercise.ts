@@ -11,6 +11,10 @@ import { formatCount } from '../shared/derivations';
 
 const formatOffset = (offset: number): string => (offset === 0 ? '' : ` − ${-offset}`);
 
+/** Books differ in which messages to the crashed node they count, so each formula says so. */
+const describeCounting = (...counted: readonly (string | false)[]): string =>
+  `counting ${counted.filter(Boolean).join(' and ') || 'no message'} to the crashed node`;
+
 /** The formulas are for n nodes, including any that are down. */
 function getFormulas(conventions: ConventionValues): readonly MessageFormula[] {
   const { toCrashedNodes, toSuspectedLeader, announceTo, shortcut } = conventions;
@@ -18,10 +22,12 @@ function getFormulas(conventions: ConventionValues): readonly MessageFormula[] {
   const detectorToCrashed = toCrashedNodes && toSuspectedLeader ? 1 : 0;
   const bestOffset = -2 + coordinatorToCrashed + (shortcut ? 0 : detectorToCrashed);
   const worstOffset = -2 + coordinatorToCrashed + detectorToCrashed;
+  const coordinator = coordinatorToCrashed > 0 && 'the COORDINATOR';
+  const elections = toSuspectedLeader ? 'every ELECTION' : 'every ELECTION but the initiator’s';
   return [
     {
       case: 'best',
-      when: 'only the highest node is down and the second-highest notices',
+      when: `only the highest node is down and the second-highest notices, ${describeCounting(!shortcut && detectorToCrashed > 0 && 'the ELECTION', coordinator)}`,
       text: `n${formatOffset(bestOffset)}`,
       evaluate: (n) => n + bestOffset,
       getSetup: (n) => ({ ids: 'ascending', crashedLeader: n, starter: n - 1 }),
@@ -29,7 +35,7 @@ function getFormulas(conventions: ConventionValues): readonly MessageFormula[] {
     },
     {
       case: 'worst',
-      when: 'only the highest node is down and the lowest notices',
+      when: `only the highest node is down and the lowest notices, ${describeCounting(toCrashedNodes === true && elections, coordinator)}`,
       text: toCrashedNodes ? `n² − n${formatOffset(worstOffset)}` : 'n² − 2n',
       evaluate: (n) => (toCrashedNodes ? n * n - n + worstOffset : n * n - 2 * n),
       getSetup: (n) => ({ ids: 'ascending', crashedLeader: n, starter: 1 }),

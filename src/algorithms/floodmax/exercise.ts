@@ -54,7 +54,7 @@ export const exercises: ExerciseDefinitions = {
     getFormulas: ({ optimized }) => [
       {
         case: optimized === true ? 'upperBound' : 'exact',
-        when: 'the nodes know the diameter',
+        when: `the nodes know the diameter and send ${optimized === true ? 'only new IDs' : 'in every round'}`,
         text: '2mD',
         evaluate: (_n, { edges, diameter }) => 2 * edges * diameter,
       },

@@ -55,8 +55,18 @@ export const exercises: ExerciseDefinitions = {
     ],
     getFormulas: ({ learners }) => [
       learners === 'all'
-        ? { ...ONE_PROPOSER, text: '(n + 3)(n − 1)', evaluate: (n) => (n + 3) * (n - 1) }
-        : { ...ONE_PROPOSER, text: '5(n − 1)', evaluate: (n) => 5 * (n - 1) },
+        ? {
+            ...ONE_PROPOSER,
+            when: `${ONE_PROPOSER.when}, with Accepted sent to all nodes`,
+            text: '(n + 3)(n − 1)',
+            evaluate: (n) => (n + 3) * (n - 1),
+          }
+        : {
+            ...ONE_PROPOSER,
+            when: `${ONE_PROPOSER.when}, with Accepted sent only to the proposer`,
+            text: '5(n − 1)',
+            evaluate: (n) => 5 * (n - 1),
+          },
     ],
   },
   multi: {

@@ -1,6 +1,7 @@
 /** Successor watch exercises. Every live node checks its successor at time 0, so no node has to start. */
 import type {
   AskedTopics,
+  ConventionValues,
   ExerciseDefinition,
   ExerciseDefinitions,
   MessageFormula,
@@ -31,16 +32,27 @@ function describeLease(params: object, { asksCost }: AskedTopics): readonly (str
   ];
 }
 
-/** The formula for a failover of `perNode` × n − `offset` messages. */
-const createFormula = (perNode: number, offset: number): MessageFormula => ({
-  case: 'exact',
-  when: 'only the leader, which has the highest ID, is down',
-  text: `${perNode}n − ${offset}`,
-  evaluate: (n) => perNode * n - offset,
-  getSetup: (n) => ({ ids: 'ascending', crashedLeader: n }),
-  minNodes: 3,
-  needsNoEarlyTimeout: true,
-});
+/** The formulas for a failover, with and without its checks. The new leader sends `sent` types to all others. */
+function listFormulas(
+  { toCrashedNodes }: ConventionValues,
+  sent: number,
+  types: readonly string[],
+): readonly MessageFormula[] {
+  // Each type goes to or comes from the n − 2 other live nodes, and so do PING and ALIVE.
+  const create = (perNode: number, toCrashed: number): MessageFormula => {
+    const offset = 2 * perNode - (toCrashedNodes ? toCrashed : 0);
+    return {
+      case: 'exact',
+      when: `only the leader, which has the highest ID, is down, ${toCrashedNodes ? '' : 'not '}counting messages to it`,
+      text: `${perNode === 1 ? '' : perNode}n − ${offset}`,
+      evaluate: (n) => perNode * n - offset,
+      getSetup: (n) => ({ ids: 'ascending', crashedLeader: n }),
+      minNodes: 3,
+      needsNoEarlyTimeout: true,
+    };
+  };
+  return [create(types.length + 2, sent + 1), { ...create(types.length, sent), types }];
+}
 
 const common = {
   algorithmHint:
@@ -51,6 +63,7 @@ const common = {
   timeoutAction: ['times out on its successor', 'time out on their successors'],
   fields: ['leader', 'down'],
   conventions: [TO_CRASHED_NODES],
+  pingTypes: ['PING', 'ALIVE'],
   describedParams: ['replyWaitMs'],
   noWinnerHint: 'Nodes check again, and candidates retry, only if you give a check interval.',
 } as const satisfies ExerciseDefinition;
@@ -60,7 +73,7 @@ export const exercises: ExerciseDefinitions = {
     ...common,
     nameInSentence: 'successor watch',
     variantLabel: 'Take over at once',
-    getFormulas: ({ toCrashedNodes }) => [createFormula(3, toCrashedNodes ? 4 : 6)],
+    getFormulas: (conventions) => listFormulas(conventions, 1, ['LEADER']),
     describeRules: (params, asked) => [
       ...describeWatch(params, asked),
       asked.asksCost && 'To take over, a node sends LEADER to all other nodes.',
@@ -72,7 +85,7 @@ export const exercises: ExerciseDefinitions = {
     variantLabel: 'With a majority (NEW_LEADER, ACK, COMMIT)',
     majority: 'agreement',
     describedParams: [...common.describedParams, 'confirmEveryMs', 'leaseMs'],
-    getFormulas: ({ toCrashedNodes }) => [createFormula(5, toCrashedNodes ? 7 : 10)],
+    getFormulas: (conventions) => listFormulas(conventions, 2, ['NEW_LEADER', 'ACK', 'COMMIT']),
     describeRules: (params, asked) => [
       ...describeWatch(params, asked),
       'To take over, a node sends NEW_LEADER to all other nodes, which reply ACK. With ACKs from a majority of all nodes, including its own, it sends COMMIT to all others.',

@@ -209,6 +209,8 @@ export interface ExerciseDefinition {
   readonly dependsOnArrivalOrder?: true;
   /** The message type to which the `toSuspectedLeader` convention applies. */
   readonly suspicionMessage?: string;
+  /** The types in the total that only detect the failure. Other algorithms leave these out, so the answer also counts without them. */
+  readonly pingTypes?: readonly string[];
   /** Returns the formulas that hold under these conventions. */
   readonly getFormulas?: (conventions: ConventionValues) => readonly MessageFormula[];
   /** The expected count over random runs. It says nothing about one run, so only sweeps show it. */

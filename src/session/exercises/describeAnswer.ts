@@ -7,17 +7,30 @@ import type { ElectionCounts, ExerciseAnswer } from './exerciseAnswer';
 import { findQuestionEnd, formatDuration, formatInstant } from './exerciseTime';
 import type { RunView } from '../types';
 
-/** Formats the cost of an election, as in "15 messages in 4 message delays". */
+type CountedTypes = Pick<ElectionCounts, 'messages' | 'pingTypes'>;
+
+const omitPings = ({ messages = [], pingTypes }: Partial<CountedTypes>): CountedTypes['messages'] =>
+  messages.filter(({ type }) => !pingTypes?.includes(type));
+
+/** Formats the cost of an election, as in "15 messages in 4 message delays". Pings are set apart, so that algorithms compare. */
 export function formatElectionCost(
   scenario: Scenario,
-  { total, duration }: Pick<ElectionCounts, 'total' | 'duration'>,
+  counts: Pick<ElectionCounts, 'total' | 'duration'> & Partial<CountedTypes>,
 ): string {
-  return `${total} message${total === 1 ? '' : 's'} in ${formatDuration(scenario, duration)}`;
+  const { total, duration, pingTypes } = counts;
+  const rest = omitPings(counts).reduce((sum, { count }) => sum + count, 0);
+  const aside = rest < total && pingTypes ? ` (${rest} without pings)` : '';
+  return `${total} message${total === 1 ? '' : 's'}${aside} in ${formatDuration(scenario, duration)}`;
 }
 
 /** Formats the messages by type, as in "6 ELECTION + 3 OK". */
-export const formatMessageSum = ({ messages }: Pick<ElectionCounts, 'messages'>): string =>
-  messages.map(({ type, count }) => `${count}\u00A0${type}`).join(' + ');
+export function formatMessageSum(counts: CountedTypes): string {
+  const add = (some: CountedTypes['messages']): string =>
+    some.map(({ type, count }) => `${count}\u00A0${type}`).join(' + ');
+  const pings = counts.messages.filter(({ type }) => counts.pingTypes?.includes(type));
+  const detection = pings.length > 0 && `${add(pings)} for failure detection`;
+  return [add(omitPings(counts)), detection].filter(Boolean).join(', and ');
+}
 
 /** Returns a sentence about the nodes that disagree with the winner about who leads, or ''. */
 export function describeDisagreement(

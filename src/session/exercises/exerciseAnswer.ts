@@ -74,6 +74,8 @@ export interface ElectionCounts extends ElectionTimes {
   /** The counted election messages, in the order in which their types first occur. */
   readonly messages: readonly MessageTypeCount[];
   readonly total: number;
+  /** The counted types that only detect the failure, if the algorithm has any. */
+  readonly pingTypes?: readonly string[];
 }
 
 export interface ExerciseElection extends ElectionCounts {
@@ -334,7 +336,14 @@ function countElection(
   const conventions = getConventionValues(run.scenario, definition.conventions);
   const counted = sends.filter((send) => isCounted(run, send, definition, conventions));
   const times = measureElection(run, sends, fromEvent, toEvent, winner);
-  return { winner, messages: countByType(counted), total: counted.length, ...times };
+  const { pingTypes } = definition;
+  return {
+    winner,
+    messages: countByType(counted),
+    total: counted.length,
+    ...(pingTypes && { pingTypes }),
+    ...times,
+  };
 }
 
 function countMessages(

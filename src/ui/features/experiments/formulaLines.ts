@@ -60,7 +60,7 @@ export function listFormulaLines(open: readonly Scenario[]): readonly FormulaLin
   });
 }
 
-/** Keeps each scenario's most expensive case, which algorithms list last apart from the average. */
+/** Keeps each scenario's most expensive election, without pings, which algorithms list last apart from the average. */
 const keepCostliest = (lines: readonly FormulaLine[]): readonly FormulaLine[] =>
   [...groupBy(lines, ({ scenario }) => scenario).values()].flatMap(
     (own) => own.findLast(({ formula }) => formula.case !== 'average') ?? [],
