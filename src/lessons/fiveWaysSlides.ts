@@ -59,7 +59,7 @@ export const REQUIREMENTS: OwnScene = {
   textOnly: true,
   table: [
     'Requirement | In general | In an election | Violated by',
-    'Safety | Nothing bad ever happens | Only one leader’s decisions take effect | Two leaders that both commit writes',
+    'Safety | Nothing bad ever happens | Only one leader’s decisions count at a time | Two leaders that can both commit',
     'Liveness | Something good eventually happens | All live nodes eventually follow one live leader | An election that never ends',
   ],
   say: 'Either is easy alone: elect nobody, or take over at any doubt. An algorithm must give both. A replaced leader may still act, so others must reject it (**fencing**).',

@@ -23,13 +23,12 @@ export function formatElectionCost(
   return `${total} message${total === 1 ? '' : 's'}${aside} in ${formatDuration(scenario, duration)}`;
 }
 
-/** Formats the messages by type, as in "6 ELECTION + 3 OK". */
+/** Formats the messages by type, as in "6 ELECTION + 3 OK", or "5 LEADER, and 5 PING + 4 ALIVE". */
 export function formatMessageSum(counts: CountedTypes): string {
   const add = (some: CountedTypes['messages']): string =>
     some.map(({ type, count }) => `${count}\u00A0${type}`).join(' + ');
   const pings = counts.messages.filter(({ type }) => counts.pingTypes?.includes(type));
-  const detection = pings.length > 0 && `${add(pings)} for failure detection`;
-  return [add(omitPings(counts)), detection].filter(Boolean).join(', and ');
+  return [add(omitPings(counts)), add(pings)].filter(Boolean).join(', and ');
 }
 
 /** Returns a sentence about the nodes that disagree with the winner about who leads, or ''. */
