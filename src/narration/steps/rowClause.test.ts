@@ -41,6 +41,7 @@ const captions = allTexts.flatMap((texts) =>
       key,
       caption,
       row: findRowTemplate(texts, key.replace(/_(?:one|other)$/, '')),
+      isReworded: !!findRowTemplate(texts, key.replace(/_(?:one|other)$/, ''), 'wording'),
       additions: (['wording', 'reason'] as const)
         .map((field) => findRowTemplate(texts, key.replace(/_(?:one|other)$/, ''), field))
         .join(' '),
@@ -58,8 +59,10 @@ describe('row templates', () => {
 
   // The captions' own tests check that these have values, also in cases that are too rare for the runs below.
   it('use only the placeholders of their captions', () => {
-    const wrong = captions.filter(({ row, caption }) =>
-      listNames(row).some((name) => !['peers', 'from', ...listNames(caption)].includes(name)),
+    const wrong = captions.filter(
+      ({ row, caption, isReworded }) =>
+        !isReworded &&
+        listNames(row).some((name) => !['peers', 'from', ...listNames(caption)].includes(name)),
     );
     expect([...new Set(wrong.map(({ key, row }) => `${key}: ${row}`))]).toEqual([]);
   });

@@ -103,6 +103,9 @@ export const texts: Texts = {
   'row.quiet.word.LOCK.no': '[is|are] denied the lock',
   'quiet.word.LOCK.no':
     '{{node, Node}} learns from {{from, node}} that the lock is not available yet.',
+  'row.quiet.word.SESSION_EXPIRED': 'learn[s|] that [its|their] old session has expired',
+  'quiet.word.SESSION_EXPIRED':
+    '{{from, Node}} notifies {{node, node}} that its old session has expired, which it no longer uses.',
   'row.quiet.word.VOTE.yes': 'ignore[s|] <a late vote|late votes>',
   'quiet.word.VOTE.yes': '{{node, Node}} no longer needs the vote from {{from, node}}.',
 

@@ -5,6 +5,7 @@
 import type { PseudocodeRule, RuleConditionValues } from '../../../engine/protocol';
 import { toMs } from '../../../lib/milliseconds';
 import type { TypedRuleTable, RuleCaptionContext } from '../../../sdk/ruleTable';
+import { nameSession } from '../../shared/nameSession';
 import { createDeletionRules, readyServerRule } from '../../shared/raftStore/presentation';
 import type { ClientState, Params, ServerState } from '../protocol/types';
 
@@ -171,16 +172,17 @@ const serverRules = {
     priority: 1,
     importance: 'main',
     row: 'end[s|] <a session|sessions>: not renewed',
-    wording: 'end[s|] <the session of {{client, node}}|sessions>: not renewed',
+    wording: 'end[s|] <the {{kind}} of {{client, node}}|sessions>: not renewed',
     reason: 'because no renewal came in time',
     caption:
-      '{{client, Node}} has not renewed its session for at least {{wholeMs, duration}}, so {{node, node}} invalidates it.',
+      '{{client, Node}} has not renewed its {{kind}} for at least {{wholeMs, duration}}, so {{node, node}} invalidates it.',
     getValues: (input) => {
       const { before, step } = input;
       const owner = before.database.sessions.find(
         ({ session }) => `${session}` === step.event.timer?.key,
       );
-      return { ...getSessionLifetimeValue(input), client: owner?.client ?? 'A client' };
+      const kind = nameSession(before.database.sessions, owner?.session);
+      return { ...getSessionLifetimeValue(input), client: owner?.client ?? 'A client', kind };
     },
   },
   BQ1: {

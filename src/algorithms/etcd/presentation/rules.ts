@@ -182,9 +182,17 @@ const clientRules = {
     if: 'another key precedes mine',
     do: 'watch that key; when it is deleted, send Range again',
     row: 'wait[s|] behind {{owner, node}}',
+    wording: { true: 'wait[s|] behind the key of [its|their] old lease' },
     reason: 'and watch[es|] <key {{before}}|the keys ahead>',
-    caption: '{{node, Node}} is behind {{owner, node}} in the queue, so it watches key {{before}}.',
-    getValues: ({ message }) => ({ owner: String(message['owner']) }),
+    caption: {
+      by: 'isOwn',
+      true: '{{node, Node}} is behind the key of its own old lease, so it watches key {{before}}.',
+      false: '{{node, Node}} is behind {{owner, node}} in the queue, so it watches key {{before}}.',
+    },
+    getValues: ({ message, step }) => ({
+      owner: String(message['owner']),
+      isOwn: message['owner'] === step.node,
+    }),
   },
   EL5: {
     ...onRanged,
@@ -253,15 +261,21 @@ const clientRules = {
     source: ELECTION,
     do: 'follow the owner of the key with the lowest createRev',
     row: 'learn[s|] that {{owner, node}} is first',
+    wording: { old: 'learn[s|] that the key of [its|their] old lease is first' },
     reason: 'because [it|they] observe[s|] the election',
     caption: {
       by: 'told',
       true: '{{node, Node}} learns that {{owner, node}} is first in the queue.',
+      old: '{{node, Node}} learns that the key of its own old lease is first in the queue.',
     },
-    getValues: ({ before, after: { observed } }) => ({
-      told: observed !== null && before.role !== 'leader',
-      owner: observed?.owner ?? null,
-    }),
+    getValues: ({ step, before, after: { observed, lease } }) => {
+      const isTold = observed !== null && before.role !== 'leader';
+      // The client may not know the revision of its new key yet, so only the server can tell the two apart.
+      const { keys } = (step.world.node(step.from!).state as ServerState).database;
+      const key = keys.find(({ createRev }) => createRev === observed?.rev);
+      const isOld = key?.owner === step.node && key.lease !== lease;
+      return { told: isTold && (isOld ? 'old' : true), owner: observed?.owner ?? null };
+    },
   },
 } satisfies TypedRuleTable<ClientState, Params>;
 

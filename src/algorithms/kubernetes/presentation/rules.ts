@@ -120,20 +120,23 @@ const candidateRules = {
       null: '[tries|try] to take the free lease',
       other: '[tries|try] to take the expired lease',
     },
+    wording: { own: '[tries|try] to take over [its|their] expired old lease' },
     reason: {
       null: 'because it has no holder',
       other: 'because [it has|they have] seen no renewal for <{{leaseMs, duration}}|too long>',
     },
     caption: {
-      by: 'holder',
+      by: 'whose',
       null: 'The lease has no holder, so {{node, node}} sends Update to acquire it.',
+      own: '{{node, Node}} has seen no renewal of its old lease for at least {{leaseMs, duration}}, so it sends Update to take it over under its new identity.',
       other:
         '{{node, Node}} has seen no renewal from {{holder, node}} for at least {{leaseMs, duration}}, so it sends Update to take over the lease.',
     },
-    getValues: (ruleStep) => ({
-      ...getHolderValues(ruleStep),
-      leaseMs: toMs(ruleStep.params.leaseUs),
-    }),
+    getValues: ({ values, step, params }) => {
+      const holder = getHolderNode(values['holder']);
+      const whose = holder === step.node ? 'own' : holder && 'other';
+      return { holder, whose, leaseMs: toMs(params.leaseUs) };
+    },
   },
   TR7: {
     ...onWriteReply,

@@ -255,15 +255,18 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       '  herd variant: send Exists(lowest znode, watch)',
     ],
     row: 'watch[es|] <{{other, node}}|the znodes ahead>',
+    wording: { true: 'watch[es|] the znode of [its|their] old session' },
     reason: 'because [it is|they are] not first in the queue',
-    caption:
-      '{{node, Node}} is not first in the queue, so it sets a watch on {{other, node}}’s znode, {{znode}}.',
-    getValues: ({ message, after: { target } }) => {
+    caption: {
+      by: 'isOwn',
+      true: '{{node, Node}} is behind the znode of its own old session, {{znode}}, so it sets a watch on that znode.',
+      false:
+        '{{node, Node}} is not first in the queue, so it sets a watch on {{other, node}}’s znode, {{znode}}.',
+    },
+    getValues: ({ step, message, after: { target } }) => {
       const { children } = message as unknown as GetChildrenReply;
-      return {
-        other: children.find(({ node }) => node === target)?.owner ?? '',
-        znode: formatZnode(Number(target)),
-      };
+      const other = children.find(({ node }) => node === target)?.owner ?? '';
+      return { other, isOwn: other === step.node, znode: formatZnode(Number(target)) };
     },
   },
   EL6: {

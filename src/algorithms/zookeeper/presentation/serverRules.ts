@@ -3,7 +3,10 @@
  * coordination.
  */
 import type { NodeId, RuleConditionValues, Step } from '../../../engine/protocol';
+import { groupBy } from '../../../lib/collections/groupBy';
+import { formatNodeNames } from '../../../lib/nodeNames';
 import type { RuleCaptionContext, TypedRuleTable } from '../../../sdk/ruleTable';
+import { nameSession } from '../../shared/nameSession';
 import { getLatestDataTree } from '../protocol/dataTree';
 import type { Params, ServerState } from '../protocol/types';
 import { findMessageRecipient } from './clientRules';
@@ -45,6 +48,16 @@ function findSessionClient(state: ServerState, session: number): NodeId {
   return (
     getLatestDataTree(state).sessions.find((one) => one.session === session)?.client ?? 'a client'
   );
+}
+
+/** Returns, for example, "the session of n1 and the old session of n2". */
+function nameSessions(state: ServerState, ids: readonly number[]): string {
+  const byKind = groupBy(ids, (id) => nameSession(getLatestDataTree(state).sessions, id));
+  const names = [...byKind].map(([kind, own]) => {
+    const clients = new Set(own.map((id) => findSessionClient(state, id)));
+    return `the ${kind}${own.length > 1 ? 's' : ''} of ${formatNodeNames(...clients)}`;
+  });
+  return names.join(' and ');
 }
 
 /** Returns the sessions that the step closed or started closing. */
@@ -325,18 +338,20 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     priority: 1,
     importance: 'main',
     row: 'expire[s|] <the session of {{clients, node}}|sessions>: no activity',
+    wording: 'expire[s|] <{{sessions}}|sessions>: no activity',
     caption: {
       by: 'what',
       sessions_one:
-        '{{node, Node}} has seen no activity in {{clients, node}}’s session for {{timeoutMs, duration}}. It starts to expire the session and delete any znode it owns.',
+        '{{node, Node}} has seen no activity in {{sessions}} for {{timeoutMs, duration}}. It starts to expire the session and delete any znode it owns.',
       sessions_other:
-        '{{node, Node}} has seen no activity in sessions of {{clients, node}} for {{timeoutMs, duration}}. It starts to expire them and delete any znodes they own.',
+        '{{node, Node}} has seen no activity in {{sessions}} for {{timeoutMs, duration}}. It starts to expire them and delete any znodes they own.',
     },
     getValues: (ruleStep) => {
       const sessions = getClosedSessions(ruleStep);
       const clients = sessions.map((session) => findSessionClient(ruleStep.before, session));
       const all = { clients: [...new Set(clients)].join(', '), count: sessions.length };
-      return { ...getTimeoutValues(ruleStep), ...all, what: 'sessions' };
+      const names = nameSessions(ruleStep.before, sessions);
+      return { ...getTimeoutValues(ruleStep), ...all, sessions: names, what: 'sessions' };
     },
   },
   LE1: {

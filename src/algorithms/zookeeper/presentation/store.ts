@@ -102,17 +102,19 @@ function describeBelief(s: ClientState, world: WorldView, node: NodeId): NodeBel
   if (s.node === null) return { note: { key: 'belief.creates' } };
   if (s.asked.includes('delete')) return { note: { key: 'belief.resigns' } };
   const place = tree.nodes.findIndex((one) => one.node === s.node);
-  return describeQueuedBelief(place, describeWatch(s, tree, world.params as Params));
+  return describeQueuedBelief(place, describeWatch(s, node, tree, world.params as Params));
 }
 
 /** A candidate that follows no leader names the candidate that it watches. */
 function describeWatch(
   { watching, target }: ClientState,
+  node: NodeId,
   tree: DataTree,
   { watchOnly }: Params,
 ): NodeBelief['note'] {
   if (watching === null) return { key: target === null ? 'belief.reads' : 'belief.setsWatch' };
   const owner = watchOnly ? findZnode(tree, watching)?.owner : undefined;
+  if (owner === node) return { key: 'belief.watchesOld' };
   return owner === undefined
     ? { key: 'belief.watches', values: { znode: formatZnode(watching) } }
     : { key: 'belief.watchesOwner', values: { owner } };

@@ -40,6 +40,7 @@ export const texts: Texts = {
   'belief.reads': 'reads the queue',
   'belief.setsWatch': 'sets a watch',
   'belief.watches': 'watches {{znode}}',
+  'belief.watchesOld': 'watches its old znode',
   'belief.watchesOwner': 'watches {{owner}}',
   'belief.renews': 'renews its session',
   'belief.resigns': 'deletes its znode',

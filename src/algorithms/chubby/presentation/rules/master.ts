@@ -2,6 +2,7 @@
 import type { RuleConditionValues } from '../../../../engine/protocol';
 import { formatPseudocodeValue } from '../../../../sdk/ruleConditionHelpers';
 import type { RuleCondition, RuleTable } from '../../../../sdk/ruleTable';
+import { nameSession } from '../../../shared/nameSession';
 import type { ReplicaState, SequencedCall } from '../../protocol/types';
 import type { ReplicaStep } from './shared';
 import {
@@ -243,12 +244,13 @@ export const masterRules: RuleTable = {
     importance: 'main',
     row: 'end[s|] the holder’s session: nobody gets the lock for now',
     wording:
-      'end[s|] {{client, node}}’s silent session, and withhold[s|] the lock in case {{client, node}} is still working',
+      'end[s|] {{client, node}}’s silent {{kind}}, and withhold[s|] the lock in case {{client, node}} is still working',
     priority: 1,
     caption:
-      'Without KeepAlives, {{client, node}}’s session expires. {{node, Node}} takes the lock back and starts a lock-delay of {{delayMs, duration}}.',
+      'Without KeepAlives, {{client, node}}’s {{kind}} expires. {{node, Node}} takes the lock back and starts a lock-delay of {{delayMs, duration}}.',
     getValues: ({ before: { leases, stable } }: ReplicaStep) => ({
       client: leases.find(({ session }) => session === stable.database.holder)?.client ?? '',
+      kind: nameSession(stable.database.sessions, stable.database.holder),
     }),
   },
   LK7: {

@@ -99,6 +99,7 @@ const clientChecks = createStepPhraseChecks<ClientState, Params>({
   'CL4.other': ({ before, countRecipients }) =>
     before.holds !== null && countRecipients('RELEASE') === 1,
   'quiet.word.CONTENTS_SET.yes': ({ message }) => message['done'] === true,
+  'quiet.word.SESSION_EXPIRED': ({ message, before }) => message['session'] !== before.session,
   'quiet.word.LOCK.no': ({ message }) => message['generation'] === null,
 });
 

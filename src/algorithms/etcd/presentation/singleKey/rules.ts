@@ -147,8 +147,18 @@ const clientRules = {
 } satisfies TypedRuleTable<SingleKeyClientState, Params>;
 
 const KEY_EXPIRED =
-  '{{holder, Node}}’s lease has expired, so {{node, node}} deletes the key and tells the watchers.';
+  '{{holder, Node}}’s {{lease}} has expired, so {{node, node}} deletes the key and tells the watchers.';
 const DELETES_KEY = 'delete[s|] {{holder, node}}’s key: lease ended';
+const DELETES_KEY_OF_LEASE = 'delete[s|] {{holder, node}}’s key: {{lease}} ended';
+
+/** The key's lease is an old one if its owner has restarted, and has been granted another. */
+function nameLease({ database }: SingleKeyServerState): string {
+  const key = findLeaderKey(database);
+  const isOld = database.leases.some(
+    ({ owner, lease }) => owner === key?.owner && lease > key.lease,
+  );
+  return isOld ? 'old lease' : 'lease';
+}
 
 const onTxn = { group: 'When a Txn is applied', source: TXN };
 
@@ -182,12 +192,14 @@ const serverRules = {
     priority: 2,
     importance: 'main',
     row: DELETES_KEY,
+    wording: { expire: DELETES_KEY_OF_LEASE },
     caption: {
       by: 'cause',
       expire: KEY_EXPIRED,
       close:
         '{{holder, Node}} gave up its lease, so {{node, node}} deletes the key and tells the watchers.',
     },
+    getValues: ({ before }) => ({ lease: nameLease(before) }),
   },
   GT2: {
     group: 'On Get',
@@ -249,11 +261,12 @@ const serverRules = {
     priority: 3,
     importance: { key: 'main' },
     row: { key: DELETES_KEY, other: queue.LE1.row },
+    wording: { key: DELETES_KEY_OF_LEASE },
     caption: { ...queue.LE1.caption, key: KEY_EXPIRED },
     getValues: ({ before, after }) => {
       const holder = findLeaderKey(before.database)?.value ?? null;
       const isDeleted = holder !== null && findLeaderKey(after.database) === null;
-      return { what: isDeleted ? 'key' : 'leases', holder };
+      return { what: isDeleted ? 'key' : 'leases', holder, lease: nameLease(before) };
     },
   },
   LE2: queue.LE2,

@@ -109,7 +109,7 @@ const clientChecks = createStepPhraseChecks<ClientState>({
   'DO1.other': ({ before }) => before.role !== 'leader',
   'DO2.*': ({ before, after }) => after.isDone && after.lease === before.lease,
   'DO2.leader EL6.*': ({ isLeader }) => isLeader,
-  'DO2.other EL4 RE1.*': ({ isLeader }) => !isLeader,
+  'DO2.other EL4.* RE1.*': ({ isLeader }) => !isLeader,
   DO3: ({ before }) => before.lease !== null,
   'CN1.true': ({ before }, { old }) =>
     before.store === old && (before.awaited !== null || before.isRenewing),
@@ -125,8 +125,9 @@ const clientChecks = createStepPhraseChecks<ClientState>({
     message['type'] === 'Deleted' &&
     before.before?.rev === message['rev'] &&
     countRecipients('Range') === 1,
-  'EL4 OB2.true': ({ message }, { owner }) => message['owner'] === String(owner),
-  EL4: ({ message, countRecipients }, { before }) =>
+  'EL4.true OB2.old': ({ message, step }) => message['owner'] === step.node,
+  'EL4.* OB2.*': ({ message }, { owner }) => message['owner'] === String(owner),
+  'EL4.*': ({ message, countRecipients }, { before }) =>
     message['before'] === before && countRecipients('Watch', { rev: message['before'] }) === 1,
   'EL5 EL6.false': ({ message }) => message['mine'] === false,
   'EL6.true': ({ message, after }, { rev }) => after.rev === rev && message['mine'] === true,

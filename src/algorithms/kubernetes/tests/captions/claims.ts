@@ -15,7 +15,7 @@ const candidateChecks = createStepPhraseChecks<CandidateState, Params>({
     countRecipients('Update', { holder: after.identity }) === 1,
   TR3: ({ message, after, countRecipients }) =>
     message['found'] === false && countRecipients('Create', { holder: after.identity }) === 1,
-  'TR4.false TR4.true TR6.other': ({ message }, { holder }) =>
+  'TR4.false TR4.true TR6.other TR6.own': ({ message }, { holder }) =>
     getHolderNode(message['holder']) === holder,
   'TR4.false': ({ after, nowUs, params }) =>
     Math.min(after.triedUs, nowUs) < (after.observedTime ?? 0) + params.leaseUs,
@@ -26,7 +26,8 @@ const candidateChecks = createStepPhraseChecks<CandidateState, Params>({
   'TR4.own RD1 RC1 RC3': ({ now }) => now.leader === null,
   TR5: ({ message, after }) => message['holder'] === after.identity,
   'TR6.null': ({ message }) => message['holder'] === null,
-  'TR6.other': ({ before, nowUs }, { leaseMs }) =>
+  'TR6.own': ({ step }, { holder }) => holder === step.node,
+  'TR6.other TR6.own': ({ before, nowUs }, { leaseMs }) =>
     nowUs - (before.observedTime ?? Infinity) >= toUs(leaseMs),
   TR7: ({ message }) => message['done'] === false,
   TR8: ({ timer, params }, { callMs }) => timer === 'call' && params.callUs === toUs(callMs),

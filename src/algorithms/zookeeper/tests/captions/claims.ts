@@ -69,7 +69,8 @@ const clientChecks = createStepPhraseChecks<ClientState, Params>({
   VO4: ({ message }) => message['type'] === 'GetChildrenReply',
   EL1: ({ isLeader, after }, { znode }) => isLeader && Number(znode) === after.node,
   'VO2 EL4 EL6': ({ message }, { znode }) => Number(znode) === message['node'],
-  EL2: (at, { other, znode }) =>
+  'EL2.true': ({ step }, { other }) => other === step.node,
+  'EL2.*': (at, { other, znode }) =>
     listZnodes(at).some(
       ({ node, owner }) =>
         owner === other &&
