@@ -25,7 +25,7 @@ export interface SidePanel extends Panel {
 /** The journal `J` is an immutable summary of the steps so far. It never affects a run. */
 export interface SidePanels<J = unknown> {
   readonly emptyJournal: J;
-  /** Returns the same journal if the step adds nothing. The leaders are the nodes with a solid crown. */
+  /** Returns the same journal if the step adds nothing. The leaders are the nodes with a solid crown that have not lost their grant. */
   readonly record: Method<[journal: J, step: Step, listLeaders: () => readonly NodeId[]], J>;
   /** Only the first panel has a card. */
   readonly list: Method<[journal: J, world: WorldView], readonly [SidePanel, ...SidePanel[]]>;

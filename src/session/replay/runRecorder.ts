@@ -4,7 +4,7 @@
  */
 import { Kernel } from '../../engine/kernel';
 import { createParamTable } from '../../engine/nodes/nodeParams';
-import type { Fact, Micros, Step } from '../../engine/protocol';
+import type { Fact, Micros, NodeId, Step } from '../../engine/protocol';
 import type { CommandSpec, RunSpec } from '../../engine/types/runSpec';
 import { getNetworkDelayBounds } from '../../engine/network/networkDelay';
 import { Trace } from '../../engine/packedTrace';
@@ -235,8 +235,12 @@ export class RunRecorder {
     )
       this.trace.markNotable(step.event.number);
     const before = this.journalChanges.at(-1)?.journal ?? keeper.emptyJournal;
+    // A node that has lost its grant is still active until it notices, but its work is stale.
+    const isEntitled = (id: NodeId): boolean =>
+      algorithm.leadershipRule !== 'granted' ||
+      step.world.leaderships.some(({ node }) => node === id);
     const journal = keeper.record(before, step, () =>
-      listCrowned(step.world, this.statuses.changes.at(-1) ?? NO_LEADER),
+      listCrowned(step.world, this.statuses.changes.at(-1) ?? NO_LEADER).filter(isEntitled),
     );
     if (journal === before) return;
     this.journalChanges.push({ event: step.event.number, journal });

@@ -13,7 +13,7 @@ export interface LedgerEntry {
   readonly invoice: number;
   readonly token: number | null;
   readonly sender: NodeId;
-  /** `solid` if the sender was a leader when its request arrived, and `stale` if it had been replaced. */
+  /** `solid` if the sender was a leader when its request arrived, and `stale` if it had been replaced or only believed so. */
   readonly crown: 'solid' | 'stale' | null;
   /** A request is `rejected` for its fencing token, and `ignored` for its idempotency key. */
   readonly outcome: 'charged' | 'rejected' | 'ignored';
@@ -76,7 +76,8 @@ export function recordCharge(
   const declined = after.refusals > before.refusals ? 'rejected' : 'ignored';
   const leaders = listLeaders();
   const hasLeader =
-    (step.params as WithWorkloadParams<Params>).workload.elect && leaders.length > 0;
+    (step.params as WithWorkloadParams<Params>).workload.elect &&
+    (leaders.length > 0 || world.node(sender).belief.leader === sender);
   const crown = leaders.includes(sender) ? 'solid' : 'stale';
   return addEntry(ledger, {
     event: event.number,

@@ -31,7 +31,7 @@ export const texts: Texts = {
   'payments.panel.charges': '{{charges}} charges for {{invoices}} invoices',
   'payments.panel.fence.none': 'fence: no token seen yet',
   'payments.panel.fence': 'fence: highest token {{token}}',
-  'payments.panel.fence.used': 'highest token {{token}}, rejected {{refused}}',
+  'payments.panel.fence.used': 'highest token {{token}}, rejected token {{refused}}',
   'payments.panel.ledger': 'Ledger',
   'payments.panel.sender': 'Charged by',
   'payments.panel.token': 'Token',

@@ -27,7 +27,7 @@ it('lists charges by invoice and token, and keeps a duplicate pinned', async () 
 it.each([
   ['fenced-bank', 1250, 'deleted: Invoice 1 n1 rejected 1, tied'],
   ['fenced-bank', 1200, 'Bank: fence: highest token 2; 3 charges for 3 invoices'],
-  ['fenced-database', 1275, 'Database: highest token 2, rejected 1'],
+  ['fenced-database', 1275, 'Database: highest token 2, rejected token 1'],
   ['idempotent', 1250, 'deleted: Invoice 1 n1 ignored, tied'],
   ['crash-between', 1000, 'alarm: Invoice 1 n1 1, tied'],
   ['no-election', 300, 'Charged 3 times'],
@@ -64,6 +64,24 @@ it('does not call Chubby’s master stale because a client holds the lock', asyn
   const lines = await readAt('twice', 2900, { algorithm: 'chubby', initial: {}, commands: [] });
   expect(lines.at(-2)).toMatch(/^waiting: Invoice \d+ n\d$/);
 });
+
+it.each([
+  ['etcd', { atMs: 4040, do: 'pause', node: 'leader', forMs: 8000 }, { ttlMs: 5000 }, 12_500],
+  ['zookeeper', { atMs: 3000, do: 'act', node: 's1', action: 'delete' }, {}, 3700],
+  // Nobody has taken over yet.
+  ['kubernetes', { atMs: 5040, do: 'act', node: 's1', action: 'delete' }, {}, 5100],
+])(
+  '%s: marks the charge of a leader that has lost its grant as stale',
+  async (algorithm, fault, params, ms) => {
+    const changes = { algorithm, params, initial: {}, commands: [fault], untilMs: ms };
+    const run = await openPreset(scenarios, 'twice', changes);
+    run.seekUs(fault.atMs * 1000 - 1);
+    const old = run.world.leaderships[0]!.node;
+    run.seekUs(ms * 1000);
+    const last = listSidePanels(run)[0]!.card!.rows.findLast(({ owner }) => owner === old);
+    expect(last).toMatchObject({ crown: 'stale', warning: { key: 'payments.panel.stale' } });
+  },
+);
 
 it('forgets a duplicate that an action in the past prevents', async () => {
   const run = await openPreset(scenarios, 'twice');

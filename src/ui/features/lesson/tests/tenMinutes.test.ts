@@ -50,7 +50,11 @@ it.each([
   ['One leader', ['n3'], 'Bank: 1 charge for 1 invoice'],
   ['A timeout is a guess', ['n2', 'n3'], 'Bank: 2 charges for 1 invoice'],
   ['Demand a majority', ['n2'], 'Bank: 1 charge for 1 invoice'],
-  ['A frozen leader wakes up', ['n2'], 'Bank: highest token 3, rejected 1; 1 charge for 1 invoice'],
+  [
+    'A frozen leader wakes up',
+    ['n2'],
+    'Bank: highest token 3, rejected token 1; 1 charge for 1 invoice',
+  ],
 ])('“%s” ends with the leaders %j and “%s”', (title, leaders, bank) => {
   const run = openAt(title);
   expect([listLeaders(run), readPanels(run)[0]]).toEqual([leaders, bank]);
