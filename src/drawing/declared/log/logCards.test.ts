@@ -7,6 +7,8 @@ import { RandomStream } from '../../../lib/seededRandomStream';
 import { loadAlgorithmWithWorkload } from '../../../scenario/loadWorkload';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
+import { playMove } from '../../../session/moves/playMove';
+import { openHeldRun, playMoves } from '../../../session/testing/playMoves';
 import type { Session } from '../../../session/types';
 import { buildStageScene } from '../../buildScene';
 import { chooseLessonNodeLayout } from '../../layout/chooseLessonNodeLayout';
@@ -219,6 +221,18 @@ describe('a write’s row', () => {
     const commands: Command[] = [...cutOff, put(800, 'leader', 2), { atMs: 900, do: 'heal' }];
     expect(await readRows(890, commands)).toEqual(['2 of 5, needs 3: No answer', '3 of 5: OK']);
     expect(await readRows(1200, commands)).toEqual(['Overwritten: Unknown', '5 of 5: OK']);
+  });
+
+  it('tells apart two writes with the same index and term', async () => {
+    const run = await openHeldRun({ bug: 'votes-twice' });
+    playMoves(
+      run,
+      'timeout n1, timeout n2, deliver n1>n3, deliver n2>n3, deliver n3>n1, deliver n3>n2',
+    );
+    for (const node of ['n1', 'n2'])
+      playMove(run, { do: 'request', node, op: { put: ['y', node] } });
+    const rows = readLogContent(run)!.writes.map(({ storedOn }) => storedOn);
+    expect(rows).toEqual(['1 of 3, needs 2', '1 of 3, needs 2']);
   });
 
   it('has no answer to a write that was lost in a crash', async () => {

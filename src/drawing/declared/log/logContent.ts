@@ -50,12 +50,14 @@ export function formatCommand(command: string | null | undefined): string {
 }
 
 function describeCopies(
-  { index, term, node, answer }: AcceptedRequest,
+  { index, term, command, node, answer }: AcceptedRequest,
   servers: readonly ServerRow[],
   leader: ServerRow | undefined,
   areDisksIdeal: boolean,
 ): Pick<WriteRow, 'storedOn' | 'isAtRisk'> {
-  const hasEntry = (server: ServerRow): boolean => server.getEntry(index)?.term === term;
+  // Two leaders of one term, after a bug or a wiped disk, give different commands the same index and term.
+  const hasEntry = (server: ServerRow): boolean =>
+    server.getEntry(index)?.term === term && server.getCommand(index) === command;
   const hasCompacted = (server: ServerRow): boolean =>
     index <= server.snapshotIndex && !server.getEntry(index);
   const committed = servers.find((server) => server.getEntry(index)?.isCommitted);
