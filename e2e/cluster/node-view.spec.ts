@@ -16,6 +16,9 @@ test(
     const fog = page.getByRole('button', { name: 'n3, state unknown, followed by n1' });
     await expect(fog).toBeVisible();
     await expect(page.getByText(/^n3: last heard \d+ ms ago/)).toBeAttached();
+    await expect(page.locator('[data-caption]')).toContainText('What n1 knows');
+    const truthNote = page.getByText('The truth, which n1 cannot see');
+    await expect(truthNote.first()).toBeVisible();
 
     await expect
       .poll(() => conclave.getLinkInUrl()?.document)
@@ -26,6 +29,7 @@ test(
     await conclave.button('Seen as n1').press('Enter');
     await conclave.expectCrashed('n3');
     await expect(conclave.node('n1')).toBeFocused();
+    await expect(truthNote).toHaveCount(0);
   },
 );
 

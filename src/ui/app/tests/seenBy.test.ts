@@ -1,5 +1,5 @@
 /** Tests that the view of one node lasts as long as its run, and reaches links, images and slides. */
-import { expect, it } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { readNodeKnowledge } from '../../../drawing/node-view/nodeKnowledge';
 import { renderRunSvg } from '../../../export/renderRunSvg';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -10,13 +10,16 @@ import { unwrap } from '../../../lessons/testing/loadTestLesson';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { renameNodes } from '../../../scenario/editing/renameNodes';
 import type { Scenario } from '../../../scenario/types';
+import { loadLateCaptions } from '../../features/caption/lateCaptionLoader';
+import { readCaption } from '../../features/caption/readCaption';
 import { getStageViewSettings } from '../../features/export/getStageViewSettings';
 import { goToLessonScene } from '../../features/lesson/control/lessonController';
 import { applyScenarioEdit } from '../../features/menus/applyScenarioEdit';
+import { setPresenting } from '../../features/present/presentationGuide';
 import { buildLessonDeck } from '../../features/slides/buildLessonDeck';
 import { buildRunDeck } from '../../features/slides/buildRunDeck';
 import { getComparison } from '../../state/context/currentMode';
-import { getSeenBy } from '../../state/context/seenBy';
+import { getSeenBy, setSeenBy } from '../../state/context/seenBy';
 import { initPageTranslations } from '../startup/i18nSetup';
 import { createRunLink, installFakeSite, openTab, settle } from '../testing/appInFakeBrowser';
 
@@ -65,6 +68,24 @@ it('exports the view with a caption that tells no more', async () => {
   expect(svg).toContain(KNOWLEDGE);
   expect(svg).not.toMatch(/crashe[sd]/i);
   expect(renderRunSvg(app.session, style)).toMatch(/crashe[sd]/i);
+});
+
+it('captions what the node knows, also in Present and during playback, and suggests no repair', async () => {
+  const commands = [{ atMs: 300, do: 'crash', node: ['n2', 'n3'] }] as const;
+  const raft = { v: 2, algorithm: 'raft', nodes: 3, initial: { leader: 'n3' }, commands } as const;
+  const { app } = await openTab(await createRunLink(raft));
+  await loadLateCaptions();
+  app.session.seekUs(300_000);
+  expect(readCaption(app).end).toMatchObject({ remedy: 'restart' });
+  setSeenBy(app, 'n1');
+  const belief = 'What n1 knows: n1 believes that n3 leads.';
+  const known = { text: expect.stringMatching(`^${belief} It last heard from n3`), end: null };
+  expect(readCaption(app)).toMatchObject(known);
+  onTestFinished(() => setPresenting(false));
+  setPresenting(true);
+  expect(readCaption(app)).toMatchObject(known);
+  app.controls.play();
+  expect(readCaption(app).text).toBe(belief);
 });
 
 it('keeps the view in the slides of a run', async () => {

@@ -8,6 +8,7 @@ import { useStore } from 'zustand';
 import type { StuckClusterDiagnosis } from '../../../narration/cluster-status/stuckClusterDetection';
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
+import { useSeenBy } from '../../state/context/seenBy';
 import { suggestionStore } from '../../state/stores/completedSuggestionsStore';
 import { lessonProgressStore, findUnfinishedLesson } from '../../state/stores/lessonProgress';
 import type * as NextStepButtons from './NextStepButtons';
@@ -28,7 +29,9 @@ export function NextStepPrompt({ end }: { readonly end: StuckClusterDiagnosis | 
   );
   const done = useStore(suggestionStore, (state) => state.done);
   const isBranch = stores.branch.getState() !== null || session.scenario.branch !== undefined;
-  const prompt = isBranch ? null : getCurrentOnboardingPrompt(done, session, hasUnfinishedLesson);
+  // A suggestion would name the leader.
+  const prompt =
+    useSeenBy() || isBranch ? null : getCurrentOnboardingPrompt(done, session, hasUnfinishedLesson);
   const next = end ? <RemedyButton end={end} /> : prompt && <Invitation prompt={prompt} />;
   return <div className="next">{!inLesson && <Suspense>{next}</Suspense>}</div>;
 }

@@ -1,6 +1,7 @@
-/** Loads the captions of outcomes and rounds on first use. */
+/** Loads the captions of outcomes, rounds and one node's view on first use. */
 import { hasRounds } from '../../../narration/rounds/rounds';
 import type { App } from '../../state/context/appContext';
+import { getSeenBy } from '../../state/context/seenBy';
 import type * as LateCaptions from './lateCaptions';
 import { isAtOutcome } from './chapterEnd';
 
@@ -12,4 +13,5 @@ export async function loadLateCaptions(): Promise<void> {
   loaded = await import('./lateCaptions');
 }
 
-export const needsLateCaption = (app: App): boolean => hasRounds(app.session) || isAtOutcome(app);
+export const needsLateCaption = (app: App): boolean =>
+  hasRounds(app.session) || !!getSeenBy(app) || isAtOutcome(app);

@@ -1,17 +1,27 @@
-/** Captions an outcome or a round. Neither is on the first frame of the usual page, so this loads later. */
+/** Captions an outcome, a round or one node's view. None is on the first frame of the usual page, so this loads later. */
+import { summarizeKnowledge } from '../../../drawing/node-view/describeKnowledge';
+import { readNodeKnowledge } from '../../../drawing/node-view/nodeKnowledge';
 import type { TranslatablePhrase } from '../../../engine/protocol';
 import { describeOutcome, formatOutcomeText } from '../../../narration/outcomes/describeOutcome';
 import { findOutcomeAt } from '../../../narration/outcomes/findOutcomes';
 import { getRoundCaption } from '../../../narration/rounds/roundSummary';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import type { App } from '../../state/context/appContext';
+import { getSeenBy } from '../../state/context/seenBy';
 
 export function readLateCaption(
-  { session, stores }: App,
+  app: App,
   say: (phrase: TranslatablePhrase) => string,
   maxLength: number,
 ): string | null {
-  if (hasRounds(session))
-    return getRoundCaption(session, say, stores.player.getState().playing, maxLength);
+  const { session, stores } = app;
+  const { playing } = stores.player.getState();
+  const seenBy = getSeenBy(app);
+  if (seenBy !== undefined) {
+    const knowledge = readNodeKnowledge(session, seenBy, String);
+    // A sentence that keeps changing cannot be read, so playback leaves the leader's silence to the picture.
+    return summarizeKnowledge(playing ? { ...knowledge, peers: [] } : knowledge);
+  }
+  if (hasRounds(session)) return getRoundCaption(session, say, playing, maxLength);
   return formatOutcomeText(describeOutcome(session, findOutcomeAt(session)!, say), maxLength);
 }

@@ -17,6 +17,7 @@ import { getClockUs } from '../../../session/clockTime';
 import { isSmallPage } from '../../lib/pageWidth';
 import { createPhraseTranslator } from '../../lib/translateCaptions';
 import type { App } from '../../state/context/appContext';
+import { getSeenBy } from '../../state/context/seenBy';
 import { getHeldCaption } from '../../state/stores/playerStore';
 import { getStepOptions } from '../../state/stores/stepsStore';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
@@ -73,7 +74,8 @@ function readSentence(app: App, maxChars: number, reservedChars: number): Captio
   const stopped = describeBreakpoint(app);
   // While the user makes the moves, the caption tells the last one, and time stands still.
   const isManual = holdsMessages(session);
-  const end = guide.hidesStuckWarning || isManual ? null : findWhyRunIsStuck(session);
+  const hidesEnd = guide.hidesStuckWarning || isManual || getSeenBy(app);
+  const end = hidesEnd ? null : findWhyRunIsStuck(session);
   const silent = { when: '', end, aloud: true };
   const isNarrow = guide.isProjected || isSmallPage();
   const layoutLimit = isNarrow ? MAX_NARROW_CAPTION_CHARS : MAX_CHARS;

@@ -3,6 +3,7 @@ import { useEffect, useReducer } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
+import { useSeenBy } from '../../state/context/seenBy';
 import { setCaptionNodes } from '../../state/stores/runViewSettingsStore';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import { getLateCaptions, loadLateCaptions, needsLateCaption } from './lateCaptionLoader';
@@ -21,6 +22,7 @@ export function useCaption(maxChars?: number): CaptionContent {
   useStore(stores.steps, ({ everyEvent }) => everyEvent);
   useStore(stores.time, ({ stopped }) => stopped);
   useStore(app.guide);
+  useSeenBy();
   const [, update] = useReducer((count: number) => count + 1, 0);
   const isWaiting = getLateCaptions() === null && needsLateCaption(app);
   useEffect(() => {

@@ -20,6 +20,7 @@ import { useApp, useSessionTick, useGuide } from '../../state/context/appContext
 import { getShownStatus } from '../../state/context/shownStatus';
 import { formatStatus } from '../../lib/labels/formatStatus';
 import { isSmallPage } from '../../lib/pageWidth';
+import { TruthNote } from '../stage/TruthNote';
 import { LoopMarkers } from './LoopMarkers';
 import { TimeSlider } from './TimeSlider';
 import {
@@ -102,6 +103,7 @@ export function LeaderBar({ isPresented = false }: { readonly isPresented?: bool
           <line x1={0} x2={0} y1={rows.band - 2} y2={rows.band + rows.bandHeight + 1} />
         </g>
       </svg>
+      {tellsAll && <TruthNote />}
     </TimeSlider>
   );
 }

@@ -1,5 +1,6 @@
 /** The guide of a presentation. It wraps the guide of the run or the lesson that is presented. */
 import type { GuideLayer } from '../../state/context/appContext';
+import { getSeenBy } from '../../state/context/seenBy';
 import { presentationStore } from '../../state/stores/presentationStore';
 import { undoRewind } from './lecturePlace';
 import { advancePresentation, stepPresentationBack } from './presentationNavigation';
@@ -18,7 +19,7 @@ export const presentationGuide: GuideLayer = (below) => ({
     const own = below.getCaption(app);
     // A stop has a title, and may join the comments of several steps.
     const comment = !own || own.isWritten ? readPresentedComment(app) : undefined;
-    return comment ?? own ?? readPresentedCaption(app);
+    return comment ?? own ?? (getSeenBy(app) ? undefined : readPresentedCaption(app));
   },
   hidesDeviations: (app) => below.hidesDeviations(app) || isPredicting(app),
   countShownEvents: ({ playhead }) => playhead.event,

@@ -11,7 +11,7 @@ import type { NodeId } from '../../../engine/protocol';
 import { closeActionMenu, openActionMenu } from '../../state/stores/actionMenuStore';
 import { selectNode } from '../../state/stores/selectionStore';
 import { useApp, useGuide } from '../../state/context/appContext';
-import { getSeenBy, setSeenBy } from '../../state/context/seenBy';
+import { setSeenBy, useSeenBy } from '../../state/context/seenBy';
 import { Button } from '../../components/Button';
 import { ActionButton } from '../actions/ActionButton';
 import { SectionBoundary } from '../../components/ErrorBoundary';
@@ -90,9 +90,7 @@ function ResetZoomButton(): ReactNode {
 function SeenByChip(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { view, player } = app.stores;
-  useStore(player, (state) => state.opened);
-  const node = useStore(view, () => getSeenBy(app));
+  const node = useSeenBy();
   if (node === undefined) return null;
   const leave = (): void => {
     setSeenBy(app, undefined);

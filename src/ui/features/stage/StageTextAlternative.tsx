@@ -19,7 +19,7 @@ import type { InFlightMessage, RunView } from '../../../session/types';
 import { getClockUs } from '../../../session/clockTime';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { getFigureSubject } from '../../state/context/figureSubject';
-import { getSeenBy } from '../../state/context/seenBy';
+import { useSeenBy } from '../../state/context/seenBy';
 import { getShownStatus } from '../../state/context/shownStatus';
 import { isAtRunEnd } from '../../state/player/isAtRunEnd';
 import { screenReaderTexts } from '../../../i18n/en/screenReader';
@@ -66,10 +66,7 @@ interface Props {
 
 export function StageTextAlternative({ visible = false, clusterName }: Props): ReactNode {
   const { t } = useTranslation();
-  const app = useApp();
-  useStore(app.guide);
-  useStore(app.stores.player, (state) => state.opened);
-  const seenBy = useStore(app.stores.view, () => getSeenBy(app));
+  const seenBy = useSeenBy();
   return (
     <section
       className={visible ? 'twin' : 'visually-hidden'}

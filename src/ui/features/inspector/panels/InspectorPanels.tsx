@@ -10,6 +10,7 @@ import type { PanelId } from '../../../state/stores/runViewSettingsStore';
 import { requestStepsFocus } from '../../../state/stores/stepsStore';
 import { useApp, useGuide } from '../../../state/context/appContext';
 import { KnowledgeText } from '../../stage/KnowledgeText';
+import { TruthNote } from '../../stage/TruthNote';
 import { LazyBoundary } from '../../../components/LazyBoundary';
 import { ErrorBoundary } from '../../../components/ErrorBoundary';
 import { Button } from '../../../components/Button';
@@ -103,6 +104,7 @@ export function InspectorPanels(props: {
       )}
     >
       <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
+        {seenBy === undefined && <TruthNote />}
         {seenBy === undefined ? <Content /> : <KnowledgeText node={seenBy} />}
       </LazyBoundary>
     </ErrorBoundary>
