@@ -47,6 +47,7 @@ const stateTexts = {
   startsLed: '{{node, Node}} is the initial leader.',
   stateMinority:
     '{{node, Node}} believes it is still the leader{for}, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
+  stateOneWay: '{{node, Node}} believes it is the leader{for}, but it {{links}}.',
   stateLostMajority:
     '{{node, Node}} believes it is still the leader{for}, but it has lost its majority.',
   stateUnbacked:

@@ -174,9 +174,14 @@ export class RunHistory {
 
   /** Returns true if the two nodes hear each other, as the cluster's status requires. */
   canTalk(a: NodeId, b: NodeId, events: number): boolean {
+    return this.canSend(a, b, events) && this.canSend(b, a, events);
+  }
+
+  /** Unlike `linked`, this is false for a silent link. */
+  canSend(from: NodeId, to: NodeId, events: number): boolean {
     const [cuts, silent] = [this.cuts.after(events), this.silentLinks.after(events)];
     const down = { has: (link: LinkName): boolean => cuts.has(link) || silent.has(link) };
-    return this.hasPath(a, b, events, down) && this.hasPath(b, a, events, down);
+    return this.hasPath(from, to, events, down);
   }
 
   private hasPath(

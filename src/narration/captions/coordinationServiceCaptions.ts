@@ -6,7 +6,6 @@
 import type { NodeId, TranslatablePhrase } from '../../engine/protocol';
 import { listServers, needsQuorum } from '../../measure/clusterStatus';
 import type { RunView } from '../../session/types';
-import { isLinkedBothWays } from '../cluster-status/diagnoseMissingQuorum';
 import { findFirstDueTimer, getCountdown } from '../timerRemainingTime';
 import { formatNameList, createNarrationPhrase } from '../phraseFormat';
 
@@ -24,9 +23,8 @@ export function describeLeaderUnableToRenewLease(
     return null;
   const byQuorum = needsQuorum(algorithm);
   const grantors = byQuorum ? world.candidates : listServers(run);
-  const reached = grantors.filter(
-    (id) => world.node(id).up && isLinkedBothWays(run, node, id),
-  ).length;
+  // A renewal counts even if its reply is lost.
+  const reached = grantors.filter((id) => world.node(id).up && world.linked(node, id)).length;
   const needed = byQuorum ? Math.floor(grantors.length / 2) + 1 : 1;
   if (reached >= needed || grantors.length === 0) return null;
   const key = byQuorum ? 'leadsFew' : 'leadsApart';

@@ -7,6 +7,7 @@ import { hasPrimary, listServers, needsQuorum } from '../../measure/clusterStatu
 import { countChanges, getStatusAfter } from '../../measure/statusHistory';
 import type { RunView } from '../../session/types';
 import { describePartitionedLeader } from './partitionedLeaderCaption';
+import { describeOneWayLinks } from './oneWayLinks';
 import { countAgreement } from './countAgreement';
 import { createPhraseWithTerm } from '../rounds/electionRoundLabels';
 import { getRunHistory } from '../runHistoryIndex';
@@ -107,20 +108,27 @@ function describeClaimant(
   const isGranted = algorithm.leadershipRule === 'granted';
   const isEstablished = history.leaderships.after(events).some((one) => one.node === node);
   const change = statusChanges[countChanges(statusChanges, events) - 1];
-  if (isGranted && listServers(run).length > 0)
-    return createNarrationPhrase(isEstablished ? 'stateUnserved' : 'stateUnbacked', { node });
+  const links = describeOneWayLinks(run, node, events);
+  if (isGranted && listServers(run).length > 0) {
+    if (!isEstablished) return createNarrationPhrase('stateUnbacked', { node });
+    return links === null
+      ? createNarrationPhrase('stateUnserved', { node })
+      : describe('stateOneWay', { links });
+  }
   if (isGranted && (!isEstablished || change?.stale.includes(node)))
     return createNarrationPhrase('stateLapsed', { node });
   const reached = history.countReachable(node, events);
   const total = world.candidates.length;
   const needed = Math.floor(total / 2) + 1;
-  if (needsQuorum(algorithm) && reached < needed && areAllNodesVoters(run))
-    return describe('stateMinority', { reached, total, needed });
+  const up = world.candidates.filter((id) => history.node(id).up.after(events));
+  const isMinority = needsQuorum(algorithm) && reached < needed && areAllNodesVoters(run);
+  if (links !== null && (isMinority || 2 * reached <= up.length))
+    return describe('stateOneWay', { links });
+  if (isMinority) return describe('stateMinority', { reached, total, needed });
   // A lease is held from the moment of the win, before any other node knows of it.
   if (isGranted && (change?.event ?? 0) <= claim.since) return describe('stateElected');
   if (algorithm.leadershipRule === 'majority' && hasBeenLeaderInTerm(run, claim, events))
     return describe('stateLostMajority');
-  const up = world.candidates.filter((id) => history.node(id).up.after(events));
   if (2 * reached <= up.length) return describe('stateCutOff', { reached, total: up.length });
   return up.some((id) => id !== node && history.node(id).belief.after(events).leader === node)
     ? describe('stateUnheard', countAgreement(run, node, events))

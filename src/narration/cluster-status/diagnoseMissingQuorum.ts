@@ -95,6 +95,8 @@ function diagnoseGroup(
     some.some((id) => some.filter((to) => isLinkedBothWays(run, id, to)).length >= needed);
   // In a topology, nodes without a link between them may still be connected.
   if (world.topology || hasQuorum(ids.filter((id) => !down.includes(id)))) return null;
+  const isOneWay = ids.some((a) => ids.some((b) => world.linked(a, b) !== world.linked(b, a)));
+  if (isOneWay) return { phrase: describe('CutOneWay', down), remedy: 'heal' };
   // Crashed nodes are a cause only if their side would have a majority with them.
   const key = leader === undefined && hasQuorum(ids) ? 'CutDown' : 'Cut';
   return { phrase: describe(key, down), remedy: 'heal' };

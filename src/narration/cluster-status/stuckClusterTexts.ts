@@ -4,6 +4,7 @@
 const NO_LEADER = 'there can be no working leader.';
 const NO_PROGRESS = '{{leader, Node}} believes it is still the leader but cannot make progress.';
 const NO_SIDE = 'side of the partition has a majority ({{needed}} of {{total}} {{group}})';
+const NO_TWO_WAY = 'No node both reaches and hears a majority ({{needed}} of {{total}} {{group}})';
 
 function createQuorumTemplates(key: string, missing: string, able: string): Record<string, string> {
   const all: Record<string, string> = {};
@@ -32,7 +33,9 @@ const deadEndTemplates = {
   endMajorityCut: `No ${NO_SIDE}, so ${NO_LEADER}`,
   endMajorityCutDown: `With {{missing, node}} down, no ${NO_SIDE}, so ${NO_LEADER}`,
   endMajorityCutLed: `No ${NO_SIDE}. ${NO_PROGRESS}`,
-  endServersCut: `No live client can reach a server, so ${NO_LEADER}`,
+  endMajorityCutOneWay: `${NO_TWO_WAY}, so ${NO_LEADER}`,
+  endMajorityCutOneWayLed: `${NO_TWO_WAY}. ${NO_PROGRESS}`,
+  endServersCut: `No live client can exchange messages with a server, so ${NO_LEADER}`,
   endUntil: 'The scenario has ended.',
   endRingBroken: 'The ring is broken at {{node, node}}, so no election can finish.',
   endAnswerLost: 'There is no leader. {{node, Node}} is down, and the other nodes do not retry.',

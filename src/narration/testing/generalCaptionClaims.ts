@@ -193,7 +193,13 @@ const withSilentLinksCut = (e: Evidence): Evidence => ({
 
 /** Statements about who follows and reaches the leader. */
 const support: Statements = {
-  'leadsFew*': (e, v) => countReachableNodes(e, v.node) === Number(v.reached),
+  'leadsFew*': (e, v) =>
+    e.ids.filter((id) => e.get(id).up && hasRoute(e.now, v.node, id)).length === Number(v.reached),
+  stateOneWay: (e, { node }) => {
+    const { now } = withSilentLinksCut(e);
+    const isOneWay = (id: string): boolean => hasRoute(now, node, id) !== hasRoute(now, id, node);
+    return believesItIsLeader(e.now, node) && [...now.nodes.keys()].some(isOneWay);
+  },
   'stateMinority stateCutOff': (e, v) =>
     countReachableNodes(withSilentLinksCut(e), v.node) === Number(v.reached),
   'stateMinority leadsFew*': (e, v) =>

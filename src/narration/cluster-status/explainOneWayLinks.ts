@@ -1,0 +1,36 @@
+/** Explains an outcome by links that work in only one direction. Unlike the status, it loads on first use. */
+import type { NodeId } from '../../engine/protocol';
+import { formatNode } from '../../lib/nodeNames';
+import { getDetectionUs } from '../../session/detectionTime';
+import type { RunView } from '../../session/types';
+import { getRunHistory } from '../runHistoryIndex';
+import { describeOneWayLinks } from './oneWayLinks';
+
+/** True if a node that it cannot hear has just received its heartbeat. Not every leader sends any. */
+function sendsUnansweredHeartbeats(run: RunView, node: NodeId, events: number): boolean {
+  const { trace } = run;
+  const first = trace.countAt(trace.timeUs(events - 1) - getDetectionUs(run));
+  for (let event = events - 1; event >= first; event--) {
+    const sent = trace.kind(event) === 'deliver' ? trace.messageOf(event) : -1;
+    if (sent < 0 || !trace.isRoutine(sent)) continue;
+    const { from, to, sentBy } = trace.sent(sent);
+    if (from === node && !getRunHistory(run).canSend(to, node, sentBy)) return true;
+  }
+  return false;
+}
+
+/** Returns a sentence about the node's links, or an empty one if it reaches the same nodes that it hears. */
+export function explainOneWayLinks(run: RunView, node: NodeId, events: number): string {
+  const links = describeOneWayLinks(run, node, events);
+  if (links === null) return '';
+  const history = getRunHistory(run);
+  const isFollowed = run.world.candidates.every((id) => {
+    const { up, belief } = history.node(id);
+    return (
+      !up.after(events) ||
+      (belief.after(events).leader === node && history.canSend(node, id, events))
+    );
+  });
+  const blocks = isFollowed && sendsUnansweredHeartbeats(run, node, events);
+  return `${formatNode(node, 'Node')} ${links}${blocks ? ', so its heartbeats prevent an election' : ''}.`;
+}
