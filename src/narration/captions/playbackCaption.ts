@@ -2,7 +2,7 @@
  * Chooses the caption shown during playback: the most important recent key event, or else the state
  * of the cluster. An important step's own caption takes precedence.
  */
-import type { TranslatablePhrase, Micros } from '../../engine/protocol';
+import type { NodeId, TranslatablePhrase, Micros } from '../../engine/protocol';
 import { restate } from '../../measure/sidePanels';
 import { getStatusAfter } from '../../measure/statusHistory';
 import type { RunView } from '../../session/types';
@@ -67,27 +67,25 @@ function describeKeyEvent(run: RunView, keyEvent: KeyEvent, us: Micros): Playbac
 
 /**
  * Returns true if a caption is no longer true at time `us`, because its leader has stepped down or
- * stopped working, its split brain has ended, or its follower count has changed.
+ * stopped working, its split brain has ended, or its follower count or a belief that it tells has changed.
  */
 export function isOutdated(
   run: RunView,
-  { kind, node, phrase, until, us: keyEventUs }: KeyEvent,
+  { kind, node, nodes, phrase, until, isExpected, us: keyEventUs }: KeyEvent,
   us: Micros,
 ): boolean {
-  // Violations and scenario highlights are past events, so they never become outdated.
-  if (
-    keyEventUs === us ||
-    kind === 'broken' ||
-    kind === 'ended' ||
-    phrase.key === HIGHLIGHT_PHRASE_KEY
-  )
-    return false;
+  if (keyEventUs === us || kind === 'ended' || phrase.key === HIGHLIGHT_PHRASE_KEY) return false;
+  const history = getRunHistory(run);
+  const hasChanged = (id: NodeId): boolean =>
+    history.node(id).belief.at(us) !== history.node(id).belief.after(until);
+  // A bug stays news. An expected violation mostly tells who follows whom, which the cluster may repair.
+  if (kind === 'broken') return isExpected === true && nodes.some(hasChanged);
   const was = getStatusAfter(run.statusChanges, until);
   const now = getStatusAfter(run.statusChanges, run.trace.countAt(us));
   const namesLeader = kind === 'accepted' || kind === 'twoLeaders';
   if (namesLeader && was.working !== null && was.working !== now.working) return true;
   if (namesLeader && was.conflicting.length > now.conflicting.length) return true;
-  const { believers } = getRunHistory(run);
+  const { believers } = history;
   const current = believers.at(us).map((believer) => believer.node);
   if (believers.after(until).some((believer) => !current.includes(believer.node))) return true;
   if (node === null || !/:(accepted(In)?|takesLeadUnheard(In)?)$/.test(phrase.key)) return false;

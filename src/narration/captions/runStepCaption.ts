@@ -3,7 +3,7 @@ import type { Micros, TranslatablePhrase } from '../../engine/protocol';
 import { restate } from '../../measure/sidePanels';
 import type { RunView } from '../../session/types';
 import type { KeyEvent } from '../key-events/keyEvent';
-import { HIGHLIGHT_PHRASE_KEY } from '../key-events/keyEventList';
+import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../key-events/keyEventList';
 import { lowerNoun } from '../steps/formatActors';
 import { iterateNews } from '../steps/news';
 import { describeRow, formatRow, isRestartMove } from '../steps/rowText';
@@ -36,6 +36,8 @@ export function describeRunStep(run: RunView, { events, first, until, us }: RunS
   const highlight = news.find(({ phrase }) => phrase.key === HIGHLIGHT_PHRASE_KEY);
   if (highlight !== undefined)
     return { phrase: highlight.phrase, more: null, us: highlight.us, keyEvent: null };
+  const violation = getKeyEvents(run).findNamedViolation(first, until);
+  if (violation !== undefined) return { phrase: violation, more: null, us, keyEvent: null };
   const own = news.filter(({ event, phrase }) => phrase.key === describeEvent(run, event - 1).key);
   const outcome = news.findLast(
     (one) =>

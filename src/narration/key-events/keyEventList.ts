@@ -4,7 +4,6 @@
  * run.
  */
 import type { Fact, Micros, TranslatablePhrase } from '../../engine/protocol';
-
 import type { Election, RunView } from '../../session/types';
 import { KEY_EVENT_KINDS, createKeyEventDescription } from './keyEvent';
 import type { KeyEvent, KeyEventDescription } from './keyEvent';
@@ -16,6 +15,9 @@ import { describeElectionEvent } from '../captions/electionCaptions';
 import { createNarrationPhrase } from '../phraseFormat';
 
 type PropertyResult = ReturnType<RunView['findings']>[number];
+
+/** A property's proper name, if it has one, opens its claim: "Election Safety: at most one leader…". */
+const PROPERTY_NAME = /^[A-Z][\w-]*(?: [A-Z][\w-]*)*(?=:)/;
 
 /** Simulation records that share a timestamp and are described by one caption. */
 interface FactGroup {
@@ -73,7 +75,14 @@ export class KeyEventList {
   private merged: readonly KeyEvent[] = [];
   /** All key events, including the one that the scenario highlights. */
   private marked: readonly KeyEvent[] = [];
-  private markedUs: readonly Micros[] = [];
+  /**
+   * Violations of the guarantees that have a name, such as State Machine Safety. A bug that is known
+   * for another property makes no key events of them, because key events are numbered.
+   */
+  private namedViolations: readonly KeyEvent[] = [];
+  /** What playback may tell: the key events and `namedViolations`. */
+  private told: readonly KeyEvent[] = [];
+  private toldUs: readonly Micros[] = [];
 
   constructor(
     private readonly run: RunView,
@@ -106,32 +115,32 @@ export class KeyEventList {
 
   /**
    * Returns the most important key event in (fromUs, toUs], or null if there is none. The latest
-   * wins a tie. Events before a fault or repair count as outdated, so that "n5 is the leader" is
-   * not shown after n5 has crashed.
+   * wins a tie. A command outdates all before it, so that "n5 is the leader" is not shown after n5
+   * has crashed. A client's request does not.
    */
   findMostImportant(fromUs: Micros, toUs: Micros): KeyEvent | null {
     let best: KeyEvent | null = null;
-    let minPriority = 0;
-    for (let i = countSortedValuesAtMost(this.markedUs, toUs) - 1; i >= 0; i--) {
-      const keyEvent = this.marked[i] as KeyEvent;
-      if (keyEvent.us <= fromUs) break;
-      if (
-        keyEvent.priority < minPriority ||
-        (minPriority > 0 && keyEvent.priority === KEY_EVENT_KINDS.point.priority)
-      )
-        continue;
-      if (best === null || keyEvent.priority > best.priority) best = keyEvent;
-      // A repair makes all earlier captions outdated. That includes captions about split brain,
-      // whose cause may be gone.
-      if (
-        KEY_EVENT_KINDS[keyEvent.kind].isClusterChange &&
-        KEY_EVENT_KINDS[keyEvent.kind].symbol === 'repair'
-      )
-        break;
-      if (KEY_EVENT_KINDS[keyEvent.kind].isClusterChange)
-        minPriority = KEY_EVENT_KINDS.twoLeaders.priority;
+    for (let i = countSortedValuesAtMost(this.toldUs, toUs) - 1; i >= 0; i--) {
+      const keyEvent = this.told[i] as KeyEvent;
+      const { us, event, until, priority } = keyEvent;
+      if (us <= fromUs) break;
+      if (best === null || priority > best.priority) best = keyEvent;
+      const isCommand = event < until && this.run.trace.kind(event) === 'command';
+      if (isCommand && priority > KEY_EVENT_KINDS.request.priority) break;
     }
     return best;
+  }
+
+  /**
+   * Returns the caption of a named violation in the events [first, until). A highlight, a bug's own
+   * property and a second leader say more.
+   */
+  findNamedViolation(first: number, until: number): TranslatablePhrase | undefined {
+    const isHere = ({ event, until: end }: KeyEvent): boolean => first < end && event < until;
+    const found = this.namedViolations.findLast(isHere);
+    const isHeadline = (one: KeyEvent): boolean =>
+      isHere(one) && one.priority >= KEY_EVENT_KINDS.twoLeaders.priority;
+    return found && !this.marked.some(isHeadline) ? found.phrase : undefined;
   }
 
   /** Processes the events added to the run since the last call. */
@@ -146,7 +155,8 @@ export class KeyEventList {
     const marked = scenarioHighlightHooks.mark(this.run, this.merged);
     if (marked === this.marked) return;
     this.marked = marked;
-    this.markedUs = marked.map(({ us }) => us);
+    this.told = [...this.namedViolations, ...marked].sort((a, b) => a.event - b.event);
+    this.toldUs = this.told.map(({ us }) => us);
   }
 
   private hasEnded(): boolean {
@@ -229,21 +239,25 @@ export class KeyEventList {
    */
   private updateExtra(results: readonly PropertyResult[]): boolean {
     const { run } = this;
-    const { bug } = run.algorithm;
-    // A deliberate bug also trips internal checks. Only the property that it names is announced.
-    const violated = results
-      .filter(isReportable)
-      .filter(
-        ({ id, verdict }) => bug === undefined || id === bug.property || verdict === 'lesson',
-      );
+    const { bug, workload } = run.algorithm;
+    const violated = results.filter(isReportable);
     const key = violated
       .map(({ id, breach }) => `${id}@${String(breach?.event)}`)
       .concat(run.ended === null ? [] : [run.ended.reason])
       .join();
     if (key === this.extraKey) return false;
     this.extraKey = key;
+    const select = (isTold: (result: PropertyResult) => boolean): readonly KeyEvent[] =>
+      violated.filter(isTold).map((result) => createViolationKeyEvent(result, bug !== undefined));
+    // A workload tells its own story.
+    this.namedViolations = select(
+      ({ claim, breach }) => !workload && !breach?.isStall && PROPERTY_NAME.test(claim),
+    );
     this.extra = [
-      ...violated.map((result) => createViolationKeyEvent(result, bug !== undefined)),
+      // A deliberate bug also trips internal checks. Only the property that it names is a key event.
+      ...select(
+        ({ id, verdict }) => bug === undefined || id === bug.property || verdict === 'lesson',
+      ),
       ...createEndKeyEvents(run),
     ].sort((a, b) => a.event - b.event);
     return true;
@@ -288,8 +302,7 @@ function createViolationKeyEvent(
 ): KeyEvent {
   const { event, us, why, nodes } = breach as NonNullable<typeof breach>;
   const isExpected = verdict === 'lesson';
-  // A property's name, if it has one, opens its claim: "Election Safety: at most one leader…".
-  const name = /^[\w -]+(?=:)/.exec(claim)?.[0] ?? 'a property';
+  const name = PROPERTY_NAME.exec(claim)?.[0] ?? 'a property';
   const values = { id, name, why: why.replace(/\.$/, '') };
   const description = createKeyEventDescription(
     'broken',

@@ -5,6 +5,7 @@
 import type { Playhead, RunView } from '../../session/types';
 import type { Caption } from '../captions/runStepCaption';
 import { describeRunStep } from '../captions/runStepCaption';
+import { getKeyEvents } from '../key-events/keyEventList';
 import { hasRounds } from '../rounds/rounds';
 import type { Importance, News } from './news';
 import { IMPORTANCES, iterateNews } from './news';
@@ -33,7 +34,8 @@ const rank = ({ importance }: News): number => IMPORTANCES.indexOf(importance);
 export function getImportantStep(run: RunView, news: News): ImportantStep {
   const step = findStepOfNews(run, news);
   if (step === null || step.events.length === 1) {
-    const { event, us, importance, chapter, phrase, keyEvent } = news;
+    const { event, us, importance, chapter, keyEvent } = news;
+    const phrase = getKeyEvents(run).findNamedViolation(event - 1, event) ?? news.phrase;
     const caption = { phrase, more: null, us, keyEvent };
     return { event, us, first: event - 1, toldAt: event, importance, chapter, caption };
   }
