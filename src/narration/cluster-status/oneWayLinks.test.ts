@@ -2,6 +2,8 @@
 import { expect, it } from 'vitest';
 import { openScenarioDocument } from '../../session/testing/runScenarioDocument';
 import { describeStatus } from '../captions/currentCaption';
+import { describeOutcome } from '../outcomes/describeOutcome';
+import { listOutcomes } from '../outcomes/findOutcomes';
 import { formatPhrase } from '../phraseFormat';
 import { createTestTranslator } from '../testing/testTranslator';
 import { explainOneWayLinks } from './explainOneWayLinks';
@@ -22,6 +24,9 @@ async function openAt(ms: number, algorithm: string, commands: object[], more: o
   const translate = createTestTranslator(run.algorithm.presentation.texts.en);
   return {
     status: formatPhrase(describeStatus(run).phrase, translate),
+    outcomes: listOutcomes(run, 0, run.trace.length).map(
+      (one) => describeOutcome(run, one, (phrase) => formatPhrase(phrase, translate)).detail,
+    ),
     explanation: explainOneWayLinks(run, 'n5', run.playhead.event),
   };
 }
@@ -50,11 +55,20 @@ it('does not speak of the sides of a partition', async () => {
   expect(status).toMatch(/^No node both reaches and hears a majority \(3 of 5 nodes\)/);
 });
 
-it('blames heartbeats only if the leader sends any', async () => {
-  const deaf = [cut(OTHERS, 'n5')];
-  const links = 'n5 reaches all other nodes and hears none';
-  expect((await openAt(4000, 'raft', deaf)).explanation).toBe(
-    `${links}, so its heartbeats prevent an election.`,
-  );
-  expect((await openAt(3020, 'bully', deaf)).explanation).toBe(`${links}.`);
+it.each([
+  [
+    'raft',
+    cut(OTHERS, 'n5'),
+    'n5 reaches all other nodes and hears none, so its heartbeats prevent an election.',
+  ],
+  ['raft', cut('n5', OTHERS), 'n5 hears all other nodes and reaches none.'],
+  ['raft', cut('n1', ['n2', 'n3', 'n4', 'n5']), 'n1 hears all other nodes and reaches none.'],
+  ['bully', cut(OTHERS, 'n5'), 'Messages between them get through in only one direction.'],
+])('%s, %j: the outcome says "%s"', async (algorithm, command, sentence) => {
+  expect((await openAt(9000, algorithm, [command])).outcomes.at(-1)).toContain(sentence);
+});
+
+it('does not blame heartbeats if the followers ping the leader instead', async () => {
+  const { explanation } = await openAt(3020, 'bully', [cut(OTHERS, 'n5')]);
+  expect(explanation).toBe('n5 reaches all other nodes and hears none.');
 });

@@ -11,6 +11,7 @@ import type { Playhead, RunView } from '../../session/types';
 import { splitSentences } from '../captions/currentCaption';
 import { describeClusterStateAfter } from '../cluster-status/clusterStateCaptions';
 import { diagnoseMissingQuorum } from '../cluster-status/diagnoseMissingQuorum';
+import { explainOneWayLinks } from '../cluster-status/explainOneWayLinks';
 import { findAwaitedRepair } from '../cluster-status/stuckClusterDetection';
 import { findWorkingLeader } from '../cluster-status/workingLeader';
 import { areAllNodesVoters, filterClusterMembers } from '../clusterMembershipQueries';
@@ -72,6 +73,9 @@ function explainSplitBrain(situation: Situation): string {
     conflicting.slice(at + 1).map((b) => [a, b] as const),
   );
   const connected = pairs.filter(([a, b]) => history.canTalk(a, b, event)).length;
+  const isOneWay = ([a, b]: readonly [NodeId, NodeId]): boolean =>
+    history.canSend(a, b, event) !== history.canSend(b, a, event);
+  if (pairs.some(isOneWay)) return 'Messages between them get through in only one direction.';
   if (connected === 0)
     return `They cannot reach each other${needsQuorum(run.algorithm) ? '' : `, and ${pairs.length === 1 ? 'neither' : 'no'} side can tell that from a crash`}.`;
   if (connected < pairs.length) return '';
@@ -87,8 +91,10 @@ function explainStaleLeader(situation: Situation, id: NodeId): string {
   const { view } = situation;
   if (view.world.node(id).paused) return `${name(id)} is paused, so it has not noticed.`;
   const minority = hasPrimary(view) ? '' : describeMinority(situation, id);
-  if (minority !== '')
-    return `${name(id)} reaches only ${minority}. Without a majority, it can commit nothing.`;
+  const links =
+    explainOneWayLinks(situation.run, id, situation.event) ||
+    `${name(id)} reaches only ${minority}.`;
+  if (minority !== '') return `${links} Without a majority, it can commit nothing.`;
   return `${name(id)} can no longer act as the leader.`;
 }
 
@@ -111,6 +117,9 @@ function explainOutage(situation: Situation): string {
   const down = view.world.candidates.filter((id) => !view.world.node(id).up);
   if (down.length === view.world.candidates.length)
     return say(describeClusterStateAfter(run, event));
+  const isOneWay = describeClusterStateAfter(run, event).key.includes(':stateOneWay');
+  if (claimant && isOneWay && !diagnoseMissingQuorum(view))
+    return explainOneWayLinks(run, claimant, event);
   const [gap] = down;
   const isBroken = !claimant && gap !== undefined && presentation.needsIntactRing?.(view.world);
   const reason =
@@ -162,6 +171,8 @@ function describeCost(situation: Situation): string {
 function explainCutOff(situation: Situation, leader: NodeId, apart: readonly NodeId[]): string {
   const { run, view } = situation;
   const they = choose(apart, 'It', 'They');
+  const oneWay = apart.map((id) => explainOneWayLinks(run, id, situation.event)).filter(Boolean);
+  if (oneWay.length > 0) return joinSentences(...oneWay.slice(0, 2));
   if (listServers(run).length > 0) return `${they} cannot reach the service.`;
   if (apart.every((id) => describeMinority(situation, id) !== ''))
     return `${they} ${choose(apart, 'reaches', 'reach')} no majority, so ${they.toLowerCase()} cannot elect a leader.`;
