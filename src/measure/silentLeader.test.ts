@@ -38,7 +38,7 @@ describe.each([
       { do: 'set', link: { ...REPLIES, from: 'n3', loss: 1 } },
     ],
   ],
-])('with %s', (_name, commands) => {
+])('with %s', (name, commands) => {
   it('the outage, the status and the caption agree', async () => {
     const run = await runRaft(commands);
     const { outages } = buildRunSummary(run);
@@ -46,7 +46,8 @@ describe.each([
     expect(outages[0]!.fromMs).toBeGreaterThanOrEqual(500);
     expect(outages[0]!.fromMs).toBeLessThan(580);
     expect(outages[0]!.toMs).toBe(3500);
-    expect(describeClusterState(run, run.playhead.us).key).toContain('stateMinority');
+    const key = name.endsWith('disks') ? 'stateMinority' : 'stateOneWay';
+    expect(describeClusterState(run, run.playhead.us).key).toContain(key);
     for (const us of [400_000, 3_000_000, 400_000, 1_000_000]) {
       run.seekEvent(run.trace.countAt(us));
       expect(getStatus(run)).toMatchObject(getClusterStatus(run));

@@ -15,7 +15,12 @@ export function describeOneWayLinks(run: RunView, node: NodeId, events: number):
   const peers = servers.length > 0 ? servers : run.world.candidates.filter((id) => id !== node);
   const live = peers.filter((id) => history.node(id).up.after(events));
   const reached = live.filter((id) => history.canSend(node, id, events));
-  const heard = live.filter((id) => history.canSend(id, node, events));
+  // A node that only fails to receive, for example with a stalled disk, may send nothing either.
+  const heard = live.filter(
+    (id) =>
+      history.canSend(id, node, events) &&
+      (reached.includes(id) || !history.linked(node, id, events)),
+  );
   if (reached.join() === heard.join()) return null;
   const name = (ids: readonly NodeId[]): string => {
     if (ids.length === 0) return 'none';
