@@ -41,8 +41,4 @@ export const stageTexts = {
   'stage.card.sent': 'sent',
   'stage.card.ms': '{{ms, ms}}',
   'stage.card.none': 'none',
-  'topology.neighbors': 'Neighbors: {{nodes}}.',
-  'topology.cutNeighbor': '{{node}} (link cut)',
-  'topology.parent': 'Parent in the spanning tree: {{node}}.',
-  'topology.children': 'Children: {{nodes}}.',
 } as const;

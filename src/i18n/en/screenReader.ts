@@ -66,4 +66,8 @@ export const screenReaderTexts = {
   'stage.twin.altered': 'Links with modified settings: {{links}}',
   'stage.twin.alteredAll': 'All links have modified settings.',
   'stage.twin.blocked': 'Blocked message types: {{types}}',
+  'topology.neighbors': 'Neighbors: {{nodes}}.',
+  'topology.cutNeighbor': '{{node}} (link cut)',
+  'topology.parent': 'Parent in the spanning tree: {{node}}.',
+  'topology.children': 'Children: {{nodes}}.',
 } as const;

@@ -2,6 +2,10 @@
 import type { TFunction } from 'i18next';
 import type { NodeId } from '../../../engine/protocol';
 import type { RunView } from '../../../session/types';
+import { screenReaderTexts } from '../../../i18n/en/screenReader';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+
+registerUiTranslations(screenReaderTexts);
 
 /** Returns a sentence each on the neighbors, the parent and the children, if there are any. */
 export function describeNeighbors(
