@@ -69,6 +69,7 @@ export function InspectorPanels(props: {
   const Tab = open === 'steps' ? Steps : TABS.find(({ id }) => id === open)?.Content;
   const Content = mode?.Content ?? Tab ?? OverviewPanel;
   const tabs = TABS.map(({ id }) => ({ id, label: t(`panel.${id}`) }));
+  const note = seenBy === undefined && <TruthNote />;
   const head = (
     <div className="panel__head">
       <h2 className={mode ? 'panel__title' : 'visually-hidden'}>
@@ -104,7 +105,6 @@ export function InspectorPanels(props: {
       )}
     >
       <LazyBoundary fallback={<p className="panel__loading">{t('panel.loading')}</p>}>
-        {seenBy === undefined && <TruthNote />}
         {seenBy === undefined ? <Content /> : <KnowledgeText node={seenBy} />}
       </LazyBoundary>
     </ErrorBoundary>
@@ -113,6 +113,7 @@ export function InspectorPanels(props: {
   if (mode) {
     return (
       <>
+        {note}
         {head}
         <div key={open} className={bodyClass} data-scrolls>
           {body}
@@ -122,6 +123,7 @@ export function InspectorPanels(props: {
   }
   return (
     <Tabs selected={open} onSelect={show}>
+      {note}
       {head}
       <TabPanel id={open} className={bodyClass}>
         {body}
