@@ -1,7 +1,6 @@
 /** Explains an outcome by links that work in only one direction. Unlike the status, it loads on first use. */
 import type { NodeId } from '../../engine/protocol';
 import { formatNode } from '../../lib/nodeNames';
-import { getDetectionUs } from '../../session/detectionTime';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import { describeOneWayLinks } from './oneWayLinks';
@@ -9,7 +8,8 @@ import { describeOneWayLinks } from './oneWayLinks';
 /** True if a node that it cannot hear has just received its heartbeat. Not every leader sends any. */
 function sendsUnansweredHeartbeats(run: RunView, node: NodeId, events: number): boolean {
   const { trace } = run;
-  const first = trace.countAt(trace.timeUs(events - 1) - getDetectionUs(run));
+  const { detectionUs } = run.algorithm.presentation.periods(run.world.node(node).params);
+  const first = trace.countAt(trace.timeUs(events - 1) - detectionUs);
   for (let event = events - 1; event >= first; event--) {
     const sent = trace.kind(event) === 'deliver' ? trace.messageOf(event) : -1;
     if (sent < 0 || !trace.isRoutine(sent)) continue;
