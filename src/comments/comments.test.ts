@@ -1,5 +1,6 @@
 /** Tests attaching comments to steps, and finding the steps again after edits. */
 import { describe, expect, it } from 'vitest';
+import { recordCrashAtStop } from '../lessons/testing/crashAtStop';
 import { describeRow, formatRow } from '../narration/steps/rowText';
 import { findStepAt, listSteps } from '../narration/steps/stepList';
 import { renameNodes } from '../scenario/editing/renameNodes';
@@ -44,6 +45,14 @@ async function openDemo(...rows: string[]): Promise<Session> {
   }
   return run;
 }
+
+it('finds a step that has moved into the instant of the next fault', async () => {
+  const { scenario, stop } = await recordCrashAtStop();
+  const commands = scenario.commands!.with(0, { ...scenario.commands![0]!, id: 'first' });
+  const comments = [{ after: 'first', when: 'seated', atMs: 900, say: 'Elected.' }];
+  const run = await openScenarioDocument({ ...scenario, commands, comments });
+  expect(getPlacedComments(run)).toMatchObject([{ state: 'found', until: stop.event }]);
+});
 
 const TAKES_OVER = 'Node 23 gets no OK and takes over';
 

@@ -135,9 +135,13 @@ function findPlace(run: Session, comment: Omit<ScenarioComment, 'say' | 'leaders
   if (when === undefined) return placeAt(run, baseEvent, isLost ? 'missing' : 'found');
   // A command that was inserted before the step does not end the search.
   const next = commands.find(({ us }) => us > Math.max(formerUs, base?.us ?? 0));
-  const lastUs = (next?.us ?? 2 ** 53) - 1;
+  const lastUs = next?.us ?? Number.MAX_SAFE_INTEGER;
+  function* iterateBeforeNext(condition: EventCondition): Generator<number, void> {
+    for (const event of iterateMatches(run, condition, baseEvent ?? 0, lastUs))
+      if (event < ((next && run.commands[next.index]!.outcome?.event) ?? Infinity)) yield event;
+  }
   const search = (condition: EventCondition, nth = 1): ReturnType<typeof takeNth> =>
-    takeNth(iterateMatches(run, condition, baseEvent ?? 0, lastUs), nth);
+    takeNth(iterateBeforeNext(condition), nth);
   const condition = { ...filter, when };
   const { node, ...anyNode } = condition;
   const same = search(condition, condition.nth);
