@@ -183,6 +183,7 @@ const ALLOWED_IMPORTS = {
       SHARED_TYPES,
       REGISTRY,
       NO_EFFECT_REASONS,
+      COMMAND_TABLE,
       ...modulePaths('scenario', 'measure', 'session', 'properties', 'lib'),
     ],
     packages: [],

@@ -53,6 +53,7 @@ const SCENE_KEYS: Readonly<Record<keyof LessonScene, true>> = {
   beside: true,
   from: true,
   until: true,
+  formerUntil: true,
   staysPaused: true,
   say: true,
   caption: true,

@@ -16,6 +16,8 @@ import type { Playhead, RunView } from '../session/types';
 import type { Goal } from '../scenario/types';
 import { DEFAULT_SCENE_DURATION_MS, CONDITION_SEARCH_LIMIT_MS } from './limits';
 import { findFoul } from './puzzles/findFoul';
+import { locateTime } from './sceneBoundaries';
+import { isAfter } from '../measure/positions';
 import { isStillScene } from './sceneSteps';
 import type { LessonQuestion, LessonScene, LessonTask } from './types';
 
@@ -75,6 +77,10 @@ export function findSceneEnd(run: RunView, scene: LessonScene, from: Playhead): 
     if (position !== null) return position;
   }
   const us = getSceneDeadlineUs(scene, run, from);
+  if (until !== undefined && 'atMs' in until && run.frontier.us >= us) {
+    const end = locateTime(run, until);
+    if (!isAfter(end, playhead)) return end;
+  }
   return playhead.us < us ? null : { event: Math.min(run.trace.countAt(us), playhead.event), us };
 }
 

@@ -2,10 +2,11 @@
  * Fills placeholders in lesson text with metrics from the run: `{{outageMs}}` becomes `287 ms`.
  * Reading the values from the run keeps the text consistent with what actually happened.
  */
-import type { Micros, NodeId } from '../engine/protocol';
+import type { NodeId } from '../engine/protocol';
 import { formatFullList } from '../lib/formatNameList';
 import { appendTimeUnit } from '../lib/textFormats';
 import { listStarters } from '../session/exercises/describeExercise';
+import { findLeadership } from '../session/exercises/exerciseElections';
 import { formatInstant } from '../session/exercises/exerciseTime';
 import { listMetricNames, getMetricOverRange } from '../measure/released/lessonMetrics';
 import type { RunDataForGoals } from '../session/goals/goalEvaluation';
@@ -38,31 +39,28 @@ const sortByPriority = ({ world }: RunDataForText): readonly NodeId[] =>
 
 type PlaceholderFormatter = (run: RunDataForText, from: Playhead, to: Playhead) => string;
 
-function findLeadershipAt(
-  { leadershipPeriods }: RunDataForGoals,
-  us: Micros,
-): LeadershipPeriod | undefined {
-  return leadershipPeriods.findLast(
-    ({ fromUs, toUs }) => fromUs <= us && (toUs === null || toUs > us),
-  );
-}
+/** The start of a run stands for its first instant, in which the initial leader is established. */
+const findLeadershipAt = (
+  run: RunDataForGoals,
+  { event }: Playhead,
+): LeadershipPeriod | undefined => findLeadership(run, event === 0 ? run.trace.countAt(0) : event);
 
-const formatLeaderAt = (run: RunDataForGoals, us: Micros): string =>
-  findLeadershipAt(run, us)?.leader ?? 'nobody';
+const formatLeaderAt = (run: RunDataForGoals, position: Playhead): string =>
+  findLeadershipAt(run, position)?.leader ?? 'nobody';
 
-/** Formats the term, ballot or epoch of the leader at the given time. */
-const formatAttemptAt = (run: RunDataForGoals, us: Micros): string =>
-  String(findLeadershipAt(run, us)?.attempt ?? 'none');
+/** Formats the leader's term, ballot or epoch. */
+const formatAttemptAt = (run: RunDataForGoals, position: Playhead): string =>
+  String(findLeadershipAt(run, position)?.attempt ?? 'none');
 
 /** Placeholders that are available in addition to the run's metrics. */
 const BUILT_IN_PLACEHOLDERS: Readonly<Record<string, PlaceholderFormatter>> = {
   /** The leader at the end of the time range. */
-  leader: (run, _from, to) => formatLeaderAt(run, to.us),
+  leader: (run, _from, to) => formatLeaderAt(run, to),
   /** The leader at the start of the lesson step. */
-  oldLeader: (run, from) => formatLeaderAt(run, from.us),
+  oldLeader: (run, from) => formatLeaderAt(run, from),
   /** The leader's term, ballot or epoch. */
-  attempt: (run, _from, to) => formatAttemptAt(run, to.us),
-  oldAttempt: (run, from) => formatAttemptAt(run, from.us),
+  attempt: (run, _from, to) => formatAttemptAt(run, to),
+  oldAttempt: (run, from) => formatAttemptAt(run, from),
   /** Time without a leader during the last election that ended in the time range. */
   downtimeMs: (run, from, to) => {
     const last = run.elections.findLast(

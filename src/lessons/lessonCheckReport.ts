@@ -1,5 +1,6 @@
 /** Checks a whole lesson: plays each scene, and samples the instances of each template. */
 import type { Command } from '../engine/protocol';
+import { EARLY_END_PROBLEM, findCorrectedEnd } from './earlyEnds';
 import type { LoadedLesson, LoadedLessonScene } from './readLesson';
 import type { TaskSolutions } from './readTaskSolutions';
 import { createLessonSceneCheckReport, listSolutionProblems } from './sceneCheckReport';
@@ -76,8 +77,12 @@ export function createLessonCheckReport(
   const scenes = loaded.scenes.map((one): LessonSceneReport => {
     const { scene, questionId, instanceHash, sharedBy: [source = scene] = [] } = one;
     const solution = solutions?.get(scene.title);
+    const report: LessonSceneReport = source.vary
+      ? checkTemplate(one, solution)
+      : createLessonSceneCheckReport(one, solution);
     return {
-      ...(source.vary ? checkTemplate(one, solution) : createLessonSceneCheckReport(one, solution)),
+      ...report,
+      ...(findCorrectedEnd(one) && { problems: [...report.problems, EARLY_END_PROBLEM] }),
       ...((scene.pool !== undefined || questionId !== scene.title) && { pool: questionId }),
       ...(studentId !== undefined && {
         instanceHash,

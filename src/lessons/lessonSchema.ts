@@ -31,6 +31,7 @@ import type { ValidationMode } from '../scenario/schema/schemaErrors';
 import {
   MAX_DESCRIPTION_CODE_POINTS,
   MAX_COMPARED_CLUSTERS,
+  MAX_DOCUMENT_INTEGER,
   MAX_LABEL_CODE_POINTS,
   MAX_NOTES_CODE_POINTS,
   MAX_PLAYBACK_SPEED,
@@ -163,7 +164,8 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
   };
   const condition = createGoalSchema(object, eventFields);
   const actions = listSchema(enumSchema(TASK_ACTION_KINDS), 1, TASK_ACTION_KINDS.length, 'actions');
-  const instant = object({ atMs: numberSchema(TIME_BOUNDS) });
+  const count = optionalKey(integerSchema(0, MAX_DOCUMENT_INTEGER));
+  const instant = object({ atMs: numberSchema(TIME_BOUNDS), events: count, commands: count });
   const moment = selectSchemaByValue<SceneBoundary>((value) =>
     hasKey(value, 'atMs') ? instant : condition,
   );
@@ -203,6 +205,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     ),
     from: optionalKey(moment),
     until: optionalKey(moment),
+    formerUntil: optionalKey(moment),
     say: optionalKey(prose),
     caption: optionalKey(prose),
     shortSay: optionalKey(prose),
@@ -217,7 +220,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
         goal: condition,
         atMost: optionalKey(integerSchema(1, MAX_TASK_ACTIONS)),
         actions: optionalKey(actions),
-        forbidsOthers: optionalKey(createFlagSchema('forbidsOthers')),
+        forbidsOthers: optionalKey(booleanSchema),
         solvableIn: optionalKey(integerSchema(1, MAX_TASK_ACTIONS)),
         hint: optionalKey(prose),
         moreHints: optionalKey(listSchema(prose, 1, MAX_MORE_HINTS, 'hints')),

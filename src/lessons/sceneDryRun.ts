@@ -13,9 +13,11 @@ import { fillPlaceholders } from './fillMetricPlaceholders';
 import { getSceneDeadlineUs } from './evaluateSceneProgress';
 import { CONDITION_SEARCH_LIMIT_MS } from './limits';
 import type { PlayableScene } from './readLesson';
+import { isWholeInstant, locateTime } from './sceneBoundaries';
+import { isAfter } from '../measure/positions';
 import { isStillScene, widenToQuestion } from './sceneSteps';
 import { isPuzzle } from './taskActionKinds';
-import type { LessonScene, SceneBoundary } from './types';
+import type { LessonScene, SceneBoundary, TimeBoundary } from './types';
 
 /**
  * The number of events simulated between yields to the UI, which takes a few milliseconds of real
@@ -40,6 +42,7 @@ const END_BEFORE_START_MESSAGE = 'The scene starts after that time.';
 interface PositionSearch {
   readonly lastUs: number;
   readonly watch: GoalWatcher | null;
+  readonly time?: TimeBoundary;
 }
 
 export class SceneDryRun {
@@ -65,8 +68,8 @@ export class SceneDryRun {
   private search: PositionSearch;
   /** The scenes that have yet to start: those that this scene continues, and then the scene itself. */
   private readonly waiting: LessonScene[];
-  /** When the scene that is being played started. */
-  private startUs = 0;
+  /** Where the scene that is being played started. */
+  private start = START;
   /**
    * Tracks whether each answer option is correct. Updated during the simulation, so that no long
    * computation is left for the end.
@@ -83,7 +86,8 @@ export class SceneDryRun {
     this.search = createSearch(from, START, msToUs(CONDITION_SEARCH_LIMIT_MS));
     // A start at 0 ms means before the first event, as when a scenario is opened. A puzzle needs
     // its nodes started and its hold in place.
-    if ('atMs' in from && from.atMs === 0 && !isPuzzle(scene.scene)) this.onPositionFound(START);
+    if (isWholeInstant(from) && from.atMs === 0 && !isPuzzle(scene.scene))
+      this.onPositionFound(START);
   }
 
   /** The dry run's session, as far as it has been simulated. */
@@ -117,10 +121,13 @@ export class SceneDryRun {
     const found = search.watch?.metBy(session, frontier) ?? null;
     if (found !== null) this.onPositionFound(found);
     else if (!hasReachedDeadline) return false;
-    else if (search.watch !== null || frontier.us < search.lastUs) this.onSearchFailed(ended);
-    else if (search.lastUs < this.startUs)
-      this.missing = { of: this.from === null ? 'from' : 'until', why: END_BEFORE_START_MESSAGE };
-    else this.onPositionFound({ event: session.trace.countAt(search.lastUs), us: search.lastUs });
+    else if (!search.time || frontier.us < search.lastUs) this.onSearchFailed(ended);
+    else {
+      const position = locateTime(session, search.time);
+      if (!isAfter(this.start, position)) this.onPositionFound(position);
+      else
+        this.missing = { of: this.from === null ? 'from' : 'until', why: END_BEFORE_START_MESSAGE };
+    }
     return this.done;
   }
 
@@ -131,7 +138,7 @@ export class SceneDryRun {
   }
 
   private startScene(scene: LessonScene, position: Playhead): void {
-    this.startUs = position.us;
+    this.start = position;
     if (this.waiting.length === 0) {
       this.from = position;
       this.optionWatches =
@@ -167,7 +174,7 @@ export class SceneDryRun {
 }
 
 function createSearch(moment: SceneBoundary, from: Playhead, lastUs: number): PositionSearch {
-  if ('atMs' in moment) return { lastUs: msToUs(moment.atMs), watch: null };
+  if ('atMs' in moment) return { lastUs: msToUs(moment.atMs), watch: null, time: moment };
   return { lastUs, watch: createGoalWatcher(moment, from) };
 }
 

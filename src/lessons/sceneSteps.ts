@@ -7,6 +7,7 @@ import type { ValidationProblemCollector } from '../scenario/validation/semantic
 import type { Playhead } from '../session/types';
 import type { SceneComparisonCluster } from './loadComparisonClusters';
 import type { PlayableScene } from './readLesson';
+import { isWholeInstant } from './sceneBoundaries';
 import { listScenesSharingRun } from './templates/sceneGroups';
 import { isTextSlide } from './textSlides';
 import type { Lesson, LessonQuestion, LessonScene, SceneViewSettings } from './types';
@@ -19,7 +20,7 @@ export function isStillScene(scene: LessonScene, from: Pick<Playhead, 'us'>): bo
   if (staysPaused) return true;
   if (ask !== undefined || task !== undefined) return false;
   if (until === undefined) return rules !== undefined || isTextSlide(scene);
-  return 'atMs' in until && msToUs(until.atMs) === from.us;
+  return isWholeInstant(until) && msToUs(until.atMs) === from.us;
 }
 
 /** True if the correct answer depends on which part of the run the question's scene plays. */
@@ -39,6 +40,12 @@ export function widenToQuestion(playable: PlayableScene): PlayableScene {
   const { staysPaused, ...scene } = playable.scene;
   const played = staysPaused && scene.ask ? { ...playable, scene } : playable;
   return scene.ask?.answer?.wholeRun ? widenToWholeRun(played) : played;
+}
+
+/** Returns the scene as it was handed out, or the same object if its end has not been corrected. */
+export function withFormerEnd<T extends PlayableScene>(playable: T): T {
+  const { formerUntil } = playable.scene;
+  return formerUntil ? { ...playable, scene: { ...playable.scene, until: formerUntil } } : playable;
 }
 
 /** Returns the scenes that the scene at `at` continues, starting with the one that opens the run. */

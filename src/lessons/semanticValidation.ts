@@ -14,6 +14,7 @@ import { GoalChecker } from './goalChecker';
 import { validatePuzzle } from './puzzles/validatePuzzle';
 import { validateAnswerSpec } from './questions/validateAnswerSpec';
 import { validateTemplate } from './templates/validateTemplate';
+import { isWholeInstant } from './sceneBoundaries';
 import { dependsOnScene } from './sceneSteps';
 import type { Lesson, SceneBoundary, LessonQuestion, LessonScene, LessonTask } from './types';
 
@@ -36,9 +37,17 @@ class SceneChecker {
     const { from, until, say, notes, ask, task, show } = scene;
     this.moment(from, [...path, 'from']);
     this.moment(until, [...path, 'until']);
+    this.moment(scene.formerUntil, [...path, 'formerUntil']);
+    if (from && 'commands' in from)
+      this.found.add(
+        [...path, 'from', 'commands'],
+        'Only an end takes "commands".',
+        'Use "events".',
+      );
     const lengthMs =
       from && until && 'atMs' in from && 'atMs' in until ? until.atMs - from.atMs : Infinity;
-    if (lengthMs < 0 || (lengthMs === 0 && ((ask && dependsOnScene(ask)) || task))) {
+    const isEmpty = lengthMs === 0 && isWholeInstant(from!) && isWholeInstant(until!);
+    if (lengthMs < 0 || (isEmpty && ((ask && dependsOnScene(ask)) || task))) {
       const problem = 'The scene must end after it starts.';
       this.found.add([...path, 'until'], problem, 'Set "until" to a later time than "from".');
     }
@@ -59,6 +68,8 @@ class SceneChecker {
   private moment(moment: SceneBoundary | undefined, path: Path): void {
     if (moment === undefined) return;
     if ('atMs' in moment) {
+      if (moment.events !== undefined && moment.commands !== undefined)
+        this.found.add(path, 'A time cannot have both "events" and "commands".', 'Remove one.');
       const { untilMs = Infinity } = this.run.scenario;
       if (moment.atMs <= untilMs) return;
       const problem = `This time is after the end of the run (${untilMs} ms).`;

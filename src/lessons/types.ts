@@ -70,6 +70,8 @@ export interface LessonScene {
    * Position at which playback stops; later events are never shown. Defaults to the end of the run.
    */
   readonly until?: SceneBoundary;
+  /** The `until` with which a corrected question was handed out. It decides the variants, and earlier work is also graded by it. */
+  readonly formerUntil?: SceneBoundary;
   /** Plays nothing, so that the next scene can go on from the same picture. Its question still covers the run up to `until`. */
   readonly staysPaused?: true;
   readonly say?: string;
@@ -102,7 +104,16 @@ export interface SceneLink {
  * Where a lesson step starts or ends: at a fixed time, or at the first event that meets a
  * condition. The search for the end begins at the step's start.
  */
-export type SceneBoundary = { readonly atMs: number } | Goal;
+export type SceneBoundary = TimeBoundary | Goal;
+
+/** Includes all events of its instant, unless one of the counts limits them. */
+export interface TimeBoundary {
+  readonly atMs: number;
+  /** How many events of that instant are included. */
+  readonly events?: number;
+  /** Ends just before a command: how many commands of that instant come first. Only for `until`. */
+  readonly commands?: number;
+}
 
 /** A fixed whole number, or a range [lo, hi] from which one is drawn. */
 export type CountRange = NumberOrRange;
@@ -242,8 +253,8 @@ export interface LessonTask {
   readonly atMost?: number;
   /** The actions that the task offers. With `deliver`, the task is a puzzle. */
   readonly actions?: readonly TaskActionKind[];
-  /** Without it, an action that is not among `actions` counts too. */
-  readonly forbidsOthers?: true;
+  /** If false, an action that is not among `actions` counts too. Defaults to true in a puzzle, and to false otherwise. */
+  readonly forbidsOthers?: boolean;
   /** The number of actions in a known solution. */
   readonly solvableIn?: number;
   readonly hint?: string;

@@ -90,7 +90,9 @@ function drawCluster(
 
 /** The run must be computed to the scene's end. `from` is where the scene opens. */
 export function drawExamFigures(run: Session, from: Playhead): readonly ExamFigure[] {
-  const isAtStart = from.us === 0;
+  // Among held messages, much can happen at time 0.
+  const isHeld = run.commands.some(({ command, us }) => us === 0 && command.do === 'hold');
+  const isAtStart = from.us === 0 && (!isHeld || from.event === 0);
   // Faults at time 0 are givens. Beliefs and logs at time 0 can already reveal the outcome.
   const faultsEvent = isAtStart ? run.trace.countAt(0) : from.event;
   const [faulty, sides] = readAtEvent(

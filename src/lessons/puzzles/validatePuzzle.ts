@@ -4,6 +4,7 @@ import type { ValidationProblemCollector } from '../../scenario/validation/seman
 import type { PathSegment } from '../../scenario/validation/validationProblems';
 import { isAwaitableGoal } from '../../session/goals/goalEvaluation';
 import type { RunView } from '../../session/types';
+import { isWholeInstant } from '../sceneBoundaries';
 import { getOfferedActions, isPuzzle } from '../taskActionKinds';
 import type { LessonScene } from '../types';
 
@@ -71,7 +72,7 @@ export function validatePuzzle(
     );
   const { from = { atMs: 0 } } = scene;
   const lastMs = Math.max(0, ...run.commands.map(({ us }) => us / 1000));
-  if (!('atMs' in from) || from.atMs < lastMs)
+  if (!isWholeInstant(from) || from.atMs < lastMs)
     report(
       ['from'],
       'A puzzle must start at a time, and not before the last command of its scenario.',

@@ -18,6 +18,7 @@ import { formatInstant } from '../../session/exercises/exerciseTime';
 import type { RunView } from '../../session/types';
 import { LOG_ANSWERS, LOG_COST_ANSWERS } from '../questions/logAnswers';
 import type { PlayableScene } from '../readLesson';
+import { isWholeInstant } from '../sceneBoundaries';
 import { finishSceneDryRun } from '../sceneDryRun';
 import { dependsOnScene, widenToQuestion } from '../sceneSteps';
 import type { LessonScene } from '../types';
@@ -94,8 +95,9 @@ function describeTimeRange(
     return formatInstant(scenario, isRoundEnd ? whole : ms);
   };
   const limits = [
-    ...(from && 'atMs' in from && from.atMs > 0 ? [`after ${format(from.atMs)}`] : []),
-    ...(until && 'atMs' in until ? [`up to and including ${format(until.atMs)}`] : []),
+    ...(from && isWholeInstant(from) && from.atMs > 0 ? [`after ${format(from.atMs)}`] : []),
+    ...(until && isWholeInstant(until) ? [`up to and including ${format(until.atMs)}`] : []),
+    ...(until && 'commands' in until ? [`before the fault at ${format(until.atMs)}`] : []),
   ];
   return limits.length === 0 ? [] : [`Consider only what happens ${limits.join(' and ')}.`];
 }

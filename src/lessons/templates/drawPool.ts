@@ -50,7 +50,7 @@ export const recordedVariantsSchema: FieldSchema<RecordedVariants> = customSchem
 
 /** Covers what decides whether a draw is accepted, but nothing that an author may correct after handing it out. */
 function describeJudgedParts(scene: LessonScene, scenario: Scenario): string {
-  const { from, until, ask, task, show } = scene;
+  const { from, formerUntil: until = scene.until, ask, task, show } = scene;
   const conditions = (ask?.options ?? []).flatMap(({ right }) =>
     typeof right === 'boolean' ? [] : JSON.stringify(right),
   );

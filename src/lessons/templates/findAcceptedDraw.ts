@@ -12,6 +12,7 @@ import {
 } from '../../scenario/validation/validationProblems';
 import { MAX_DRAWS_PER_INSTANCE } from '../limits';
 import type { LoadedLessonScene, PlayableScene } from '../readLesson';
+import { withFormerEnd } from '../sceneSteps';
 import type { LessonQuestion, LessonScene, SceneBoundary, SceneTemplate } from '../types';
 import { drawScenario } from './drawScenario';
 import { findImpossibleLogs, findRejectionReason } from './rejectInstance';
@@ -65,13 +66,14 @@ function renameInQuestion(ask: LessonQuestion, rename: Rename): LessonQuestion {
 }
 
 function renameInScene(scene: LessonScene, rename: Rename): LessonScene {
-  const { from, until, ask, task, show } = scene;
+  const { from, until, formerUntil, ask, task, show } = scene;
   const renameInBoundary = (boundary: SceneBoundary): SceneBoundary =>
     'atMs' in boundary ? boundary : renameInGoal(boundary, rename);
   return {
     ...scene,
     ...(from && { from: renameInBoundary(from) }),
     ...(until && { until: renameInBoundary(until) }),
+    ...(formerUntil && { formerUntil: renameInBoundary(formerUntil) }),
     ...(ask && { ask: renameInQuestion(ask, rename) }),
     ...(task && { task: { ...task, goal: renameInGoal(task.goal, rename) } }),
     ...(show && {
@@ -108,7 +110,9 @@ function createJudge(vary: SceneTemplate, release?: FormerRelease): Judge {
   const judge: Judge = (instances) =>
     (checksLogs ? findImpossibleLogs(instances[0] as PlayableScene, vary) : null) ??
     findRejectionReason(
-      release ? instances.map((one) => withFormerAlgorithm(one, release.revision)) : instances,
+      instances.map((one) =>
+        withFormerEnd(release ? withFormerAlgorithm(one, release.revision) : one),
+      ),
       vary,
     );
   // A template with few different draws would otherwise play the same ones over and over.

@@ -102,6 +102,9 @@ export const lessonEditorTexts = {
   'writing.stop.commentMissing':
     'The step of this comment was not found in the run, so the scene stays at the fault before it.',
   'writing.stopHint': 'Check the scene’s texts and its end.',
+  'writing.earlyEnd':
+    'The answer key is wrong, because the question’s range ends too early. Correcting it keeps the students’ variants, and the points of earlier answers.',
+  'writing.correctEnd': 'Correct the range',
   'writing.keepStop': 'Keep it as it is',
   'writing.attempt':
     'Faults that you add now only try the task. To make them part of the scene, pause after them and choose “Set start”.',

@@ -273,7 +273,7 @@ it('leaves the scenes alone while the editor is closed, and in another run', asy
 });
 
 it('does not save an attempt at a task, until the start is set after it', async () => {
-  const { tab, getScenes, draftStore, choose, moveSceneBoundaryToPlayhead } = await turnIntoLesson({
+  const { tab, getScenes, draftStore, choose, startSceneAtPlayhead } = await turnIntoLesson({
     v: 2,
     algorithm: 'raft',
     nodes: 3,
@@ -287,7 +287,7 @@ it('does not save an attempt at a task, until the start is set after it', async 
   await choose(tab, 0);
   expect(tab.app.session.commands).toEqual([]);
   await finish(tab.app.controls.act({ do: 'crash', node: 'n2' }));
-  await finish(moveSceneBoundaryToPlayhead(tab.app, scenes[0]!.key, 'from'));
+  await finish(startSceneAtPlayhead(tab.app, scenes[0]!));
   expect((getScenes()[0]!.scenario as Scenario).commands).toMatchObject([{ node: 'n2' }]);
 });
 

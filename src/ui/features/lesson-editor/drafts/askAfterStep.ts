@@ -7,15 +7,16 @@ import i18next from 'i18next';
 import { isFaultCommand } from '../../../../comments/faultSpans';
 import { findCommandEvent, findWholeStep } from '../../../../comments/placeComments';
 import type { LessonQuestion } from '../../../../lessons';
+import { omitCommands } from '../../../../lessons/omitCommands';
+import { endBeforeCommand, locateTime } from '../../../../lessons/sceneBoundaries';
+import { isAfter } from '../../../../measure/positions';
 import { dependsOnScene, isNarratedStep } from '../../../../lessons/sceneSteps';
 import { describeRow, formatRow } from '../../../../narration/steps/rowText';
-import { createSession } from '../../../../session/createSession';
 import type { CommandRecord, Playhead, Session } from '../../../../session/types';
 import type { DraftSceneChange } from './draftEdits';
 import { editDraftScene, findChain, removeSceneExercise } from './draftEdits';
 import type { DraftScene, LessonDraft } from './lessonDraft';
 import { createNeutralTitle } from './questionNumbers';
-import { isAfter, toSceneBoundary } from './sceneBoundaries';
 import type { LessonScenePreview } from './simulateScenePreview';
 import { computeRunUntil, locateScene, simulateLessonScenePreview } from './simulateScenePreview';
 import {
@@ -26,7 +27,7 @@ import {
   prepareDeletion,
   prepareExercise,
 } from './stepEdits';
-import { MAX_IDLE_WAIT_MS } from './suggestExercises';
+import { findQuestionEnd, MAX_IDLE_WAIT_US, toQuestionEnd } from './suggestExercises';
 
 /** The `origin` of a scene that was added for a question or a task. */
 const ADDED_FOR_QUESTION = 'question';
@@ -36,10 +37,7 @@ type DraftEdit = (draft: LessonDraft) => LessonDraft;
 /** What happens after a step, as far as a student can know from its picture. */
 export interface Sequel {
   readonly stepKey: string;
-  /** Its run ends before the first fault that students are not told about. */
   readonly preview: LessonScenePreview & { readonly until: Playhead };
-  /** The same stretch, with all faults. */
-  readonly whole: LessonScenePreview;
   /** The faults that come before anything else, which the question has to state. */
   readonly faults: readonly string[];
 }
@@ -53,17 +51,40 @@ export function findShownStep(draft: LessonDraft, key: string): DraftScene | und
     : undefined;
 }
 
-function listFaultsAfter(run: Session, { event, us }: Playhead): readonly CommandRecord[] {
+/** The delivery of a held message is ordinary progress, as when the network delivers it. */
+const isMove = ({ commands }: Session, { command }: CommandRecord): boolean =>
+  command.do === 'deliver' && commands.some((one) => one.command.do === 'hold');
+
+/** Lists the faults and moves after a position, in the order of their execution. */
+function listCommandsAfter(run: Session, { event, us }: Playhead): readonly CommandRecord[] {
   const isAhead = (one: CommandRecord): boolean =>
     one.outcome ? one.outcome.event >= event && one.outcome.effect !== 'missed' : one.us >= us;
   return run.commands
     .filter((one) => isFaultCommand(run, one) && isAhead(one))
-    .sort((a, b) => a.us - b.us);
+    .sort((a, b) => a.us - b.us || (a.command.after ?? 0) - (b.command.after ?? 0));
 }
 
 function describeFault(run: Session, fault: CommandRecord): readonly string[] {
   const event = findCommandEvent(run, fault);
   return event === null ? [] : [formatRow(describeRow(run, findWholeStep(run, event)))];
+}
+
+/** `position` must have been computed. */
+const isPast = (run: Session, position: Playhead, fault: CommandRecord | undefined): boolean =>
+  position.event > ((fault && run.commands[fault.index]!.outcome?.event) ?? Infinity);
+
+/** Returns the limit that the first of these faults sets, unless it comes after `lastUs`. */
+async function findLimit(
+  run: Session,
+  faults: readonly CommandRecord[],
+  lastUs: number,
+): Promise<Pick<LessonScenePreview, 'limit'>> {
+  await computeRunUntil(run, lastUs, () => true);
+  const boundary = faults[0] && faults[0].us <= lastUs && endBeforeCommand(run, faults[0]);
+  if (!boundary) return {};
+  const expected = omitCommands(run, faults);
+  await computeRunUntil(expected, lastUs, () => true);
+  return { limit: { boundary, position: locateTime(run, boundary), expected } };
 }
 
 /** Returns null if the step's run cannot be played, or ends with the step. */
@@ -72,41 +93,36 @@ export async function findSequel(draft: LessonDraft, step: DraftScene): Promise<
   const continued = [...range.continued, range];
   const whole = await simulateLessonScenePreview({ scenario: step.scenario, continued });
   if (!('run' in whole)) return null;
-  const { from, scenario } = whole;
-  const ahead = listFaultsAfter(whole.run, from);
+  const { from } = whole;
+  const next = listCommandsAfter(whole.run, from);
+  const ahead = next.filter((one) => !isMove(whole.run, one));
   const laterEnds: Playhead[] = [];
-  let told = ahead.filter(({ us }) => us === ahead[0]?.us);
-  const getLimitUs = (): number => (ahead[told.length]?.us ?? Infinity) - 1;
+  const count = next.findIndex((one) => one.us !== next[0]!.us || isMove(whole.run, one));
+  let told = count < 0 ? next : next.slice(0, count);
   const chain = findChain(draft, step.key);
   for (const scene of chain.slice(chain.indexOf(step) + 1)) {
     if (scene.staysPaused) continue;
     const { until: end } = await locateScene(whole.run, getSceneRange(draft, scene));
     if (end === null || scene.ask || scene.task) break;
     // If the lesson goes on before the next fault, the question is about that part.
-    if (end.event > from.event && end.us < (told[0]?.us ?? 0)) told = [];
-    if (end.us > getLimitUs()) break;
+    if (end.event > from.event && !isPast(whole.run, end, told[0])) told = [];
+    if (isPast(whole.run, end, ahead[told.length])) break;
     laterEnds.push(end);
   }
   const faults = [...new Set(told.flatMap((fault) => describeFault(whole.run, fault)))];
-  const toldUs = told[0]?.us ?? from.us;
-  const lastUs = Math.min(
-    getLimitUs(),
-    Math.max(whole.run.frontier.us, toldUs + MAX_IDLE_WAIT_MS * 1000),
-    (scenario.untilMs ?? Infinity) * 1000,
-  );
-  const run = createSession({ ...scenario, untilMs: lastUs / 1000 }, whole.run.algorithm);
-  await computeRunUntil(run, lastUs, () => true);
-  const idleUs = Math.min(run.frontier.us, toldUs + MAX_IDLE_WAIT_MS * 1000);
-  const until =
-    laterEnds.findLast(({ event }) => event > from.event) ??
-    ({ event: run.trace.countAt(idleUs), us: idleUs } satisfies Playhead);
+  const idleUs = (told[0]?.us ?? from.us) + MAX_IDLE_WAIT_US;
+  const lastUs = Math.max(whole.run.frontier.us, idleUs);
+  const preview = { ...whole, ...(await findLimit(whole.run, ahead.slice(told.length), lastUs)) };
+  const shownEnd = laterEnds.findLast(({ event }) => event > from.event);
+  const until = findQuestionEnd(preview, shownEnd?.us ?? idleUs);
   if (!isAfter(until, from)) return null;
-  return { stepKey: step.key, preview: { ...whole, run, until }, whole, faults };
+  return { stepKey: step.key, preview: { ...preview, until }, faults };
 }
 
 /** Returns the range of a scene that plays the whole sequel. */
-export function getSequelRange({ preview: { scenario, run, from, until, continued } }: Sequel) {
-  return { title: '', scenario, continued, until: toSceneBoundary(run, from, until) };
+export function getSequelRange({ preview }: Sequel) {
+  const { scenario, continued, until } = preview;
+  return { title: '', scenario, continued, until: toQuestionEnd(preview, until) };
 }
 
 const describeFaults = ({ faults }: Sequel): Pick<DraftScene, 'say'> =>
@@ -155,7 +171,8 @@ export async function prepareQuestionChange(
   ask: LessonQuestion,
 ): Promise<DraftEdit> {
   const own = await simulateLessonScenePreview(getSceneRange(draft, scene));
-  const needsRun = dependsOnScene(ask) && 'run' in own && own.until?.us === own.from.us;
+  const needsRun =
+    dependsOnScene(ask) && 'run' in own && own.until && !isAfter(own.until, own.from);
   const sequel = needsRun && (await findSequel(draft, scene));
   if (!sequel) return editDraftScene(scene.key, { ask });
   const { say = describeFaults(sequel).say } = scene;

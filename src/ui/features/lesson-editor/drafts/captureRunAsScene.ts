@@ -5,11 +5,14 @@
 import type { SceneBoundary, LessonScene, SceneViewSettings } from '../../../../lessons';
 import { convertUserCommandsToScript } from '../../../../lessons';
 import { detachStep } from '../../../../lessons/detachStep';
+import { toSceneBoundary } from '../../../../lessons/sceneBoundaries';
+import { countStartupEvents } from '../../../../lib/countStartupEvents';
+import { RUN_START } from '../../../../measure/statusHistory';
 import { findEquivalentLibraryEntry } from '../../../../scenario/library/scenarioLibrary';
 import type { RunInShareLink, Scenario } from '../../../../scenario/types';
 import { addVersionsToScenario } from '../../../../scenario/versions/simulatorVersions';
 import { omitTexts } from '../../../../scenario/editing/scenarioKeys';
-import type { Playhead } from '../../../../session/types';
+import type { Session } from '../../../../session/types';
 import type { App } from '../../../state/context/appContext';
 import { getComparison } from '../../../state/context/currentMode';
 import { getLessonStore } from '../../../state/stores/lessonStore';
@@ -47,12 +50,11 @@ export function captureSceneViewSettings({ runAccess }: App): SceneViewSettings 
   return Object.keys(view).length === 0 ? null : view;
 }
 
-/**
- * Converts the playhead position to a start or end time for a lesson scene. Returns null before the
- * run's first event.
- */
-export function playheadToSceneBoundary({ event, us }: Playhead): SceneBoundary | null {
-  return event === 0 && us === 0 ? null : { atMs: us / 1000 };
+/** Returns the start of a scene that opens at the playhead, or undefined if the nodes have at most started. */
+export function captureSceneStart(run: Session): SceneBoundary | undefined {
+  const { playhead } = run;
+  const isStart = playhead.us === 0 && playhead.event <= countStartupEvents(run);
+  return isStart ? undefined : toSceneBoundary(run, RUN_START, playhead);
 }
 
 /**

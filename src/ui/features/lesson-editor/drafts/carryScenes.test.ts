@@ -6,6 +6,7 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../../../engine/protocol';
 import { finishSceneDryRun, loadBuiltInLesson, readLesson } from '../../../../lessons';
+import { recordCrashAtStop } from '../../../../lessons/testing/crashAtStop';
 import { createSession } from '../../../../session/createSession';
 import {
   listCommands,
@@ -91,4 +92,20 @@ it('flags a question whose correct option has changed, also in the stored draft'
   expect(parseLessonDraft(serializeLessonDraft(edited))!.scenes).toMatchObject([
     { until: scene.until, stop: 'answer' },
   ]);
+});
+
+it('keeps the ends at a step that shares its instant with the next fault', async () => {
+  const { scenario, stop } = await recordCrashAtStop();
+  const atMs = stop.us / 1000;
+  const scenes = [{ events: 1 }, { commands: 0 }].map((count, at) => ({
+    key: String(at),
+    title: '',
+    scenario,
+    until: { atMs, ...count },
+  }));
+  const commands = [...scenario.commands!, { atMs: 5, do: 'clock', node: 'n4', ppm: 1 } as const];
+  const changes = await carryScenes(scenes, { ...scenario, commands });
+  expect([...changes.values()]).toMatchObject(
+    scenes.map(({ until }) => ({ until, stop: undefined })),
+  );
 });

@@ -6,6 +6,13 @@ import type { Command } from '../../../../engine/protocol';
 import type { SceneBoundary } from '../../../../lessons';
 import { evaluateAnswerOptions } from '../../../../lessons';
 import { CONDITION_SEARCH_LIMIT_MS } from '../../../../lessons/limits';
+import {
+  endBeforeCommand,
+  isPosition,
+  locateTime,
+  toSceneBoundary,
+} from '../../../../lessons/sceneBoundaries';
+import { isAfter } from '../../../../measure/positions';
 import { dependsOnScene } from '../../../../lessons/sceneSteps';
 import { anchorComment } from '../../../../comments/anchorComment';
 import { simulateStops } from '../../../../comments/listStops';
@@ -23,7 +30,6 @@ import { runInTimeSlices } from '../../../lib/timeSlicing';
 import { describeOutcomeScene, EXERCISE_ANSWER, outlineAnswer } from './createScenesFromStops';
 import type { DraftSceneChange } from './draftEdits';
 import type { DraftScene } from './lessonDraft';
-import { getPositionAfter, isPosition, toSceneBoundary } from './sceneBoundaries';
 import { createLessonSceneSession, locateScene } from './simulateScenePreview';
 import { getSceneRange, hasRules } from './stepEdits';
 
@@ -83,7 +89,14 @@ function findNextCommand(
       ({ index, outcome }) =>
         successors.has(index) && (outcome?.event ?? Infinity) >= position.event,
     )
-    .sort((a, b) => a.us - b.us)[0];
+    .sort((a, b) => a.us - b.us || (a.outcome?.event ?? 0) - (b.outcome?.event ?? 0))[0];
+}
+
+/** Returns the end of the stretch after `position` in the edited run, which is just before that command. */
+function findLimit(edit: Edit, position: Playhead): PlacedBoundary | null {
+  const next = findNextCommand(edit, position);
+  const boundary = next && endBeforeCommand(edit.after, edit.successors.get(next.index)!);
+  return boundary ? { boundary, position: locateTime(edit.after, boundary) } : null;
 }
 
 /** Finds the step of `event` in the edited run. */
@@ -100,7 +113,8 @@ function findStep({ before, after, successors }: Edit, event: number): Place {
   const comment = { ...anchor, ...(own && { after: named[successor?.index ?? -1]?.id ?? '' }) };
   const scenario = { ...after.scenario, commands: named, comments: [comment] };
   const { state, until } = getPlacedComments(createSession(scenario, after.algorithm))[0]!;
-  const position = getPositionAfter(after, until);
+  after.seekEvent(until);
+  const position = after.playhead;
   if (state !== 'found') return { position, stop: state };
   if (successor === undefined || anchor.when !== undefined) return { position };
   const { effect } = after.commands[successor.index]!.outcome ?? {};
@@ -129,10 +143,10 @@ function findPlace(edit: Edit, { event, us }: Playhead): Place {
   if (us < forkUs) return { position: { event, us } };
   const place = step === null ? { position: RUN_START } : findStep(edit, step.first);
   if (offsetUs <= 0 || place.stop === 'missing') return place;
-  const laterUs = Math.min(place.position.us + offsetUs, nextUs - 1);
-  return laterUs > place.position.us
-    ? { ...place, position: getPositionAt(after, laterUs) }
-    : place;
+  const later = getPositionAt(after, place.position.us + offsetUs);
+  const limit = later.us < nextUs ? null : findLimit(edit, { event, us });
+  const position = limit?.position ?? later;
+  return isAfter(position, place.position) ? { ...place, position } : place;
 }
 
 async function findGoal(
@@ -148,6 +162,15 @@ async function findGoal(
   return found !== null && found.us <= lastUs ? found : null;
 }
 
+function isPastNextCommand(
+  { after, successors }: Edit,
+  next: CommandRecord | null | undefined,
+  { event }: Playhead,
+): boolean {
+  const outcome = next && after.commands[successors.get(next.index)!.index]!.outcome;
+  return event > (outcome?.event ?? Infinity);
+}
+
 /** An author's condition stays while it is met before the fault that used to follow it. */
 async function carryBoundary(
   edit: Edit,
@@ -156,13 +179,16 @@ async function carryBoundary(
   from: Playhead,
 ): Promise<PlacedBoundary> {
   const { after, successors } = edit;
+  const limit = former && 'commands' in boundary && findLimit(edit, former);
+  if (limit && isAfter(limit.position, from)) return limit;
   if (!('atMs' in boundary) && !isPosition(boundary)) {
     const next = former && findNextCommand(edit, former);
     const lastUs = next
       ? successors.get(next.index)!.us
       : from.us + msToUs(CONDITION_SEARCH_LIMIT_MS);
     const position = await findGoal(after, boundary, from, lastUs);
-    if (position !== null) return { position, boundary };
+    if (position !== null && !isPastNextCommand(edit, next, position))
+      return { position, boundary };
   }
   if (former === null) return { position: from, boundary };
   const found = findPlace(edit, former);
@@ -202,13 +228,11 @@ function carryOutcome(
   from: Playhead,
 ): PlacedOutcome | undefined {
   if (scene.origin === EXERCISE_ANSWER) return carryAnswer(edit, scene, from);
-  const { before, after, successors } = edit;
+  const { before, after } = edit;
   const old = listOutcomes(before, former.event, former.event).find(({ us }) => us === former.us);
   const next = findNextCommand(edit, former);
-  const lastUs = next ? successors.get(next.index)!.us : Infinity;
-  const position =
-    old && listOutcomes(after, from.event).find(({ us }) => us >= from.us && us <= lastUs);
-  if (!old || !position) return undefined;
+  const position = old && listOutcomes(after, from.event).find((one) => !isAfter(from, one));
+  if (!old || !position || isPastNextCommand(edit, next, position)) return undefined;
   const [was, now] = [describeOutcomeScene(before, old), describeOutcomeScene(after, position)];
   return {
     position,
@@ -253,11 +277,7 @@ export async function carryScenes(
         ? carryOutcome(edit, scene, former.until, from)
         : undefined;
     let end = outcome ?? (until && (await carryBoundary(edit, until, former.until, from)));
-    if (
-      needsTime &&
-      end &&
-      (end.stop === 'missing' || (end.position.event === from.event && end.position.us === from.us))
-    )
+    if (needsTime && end && (end.stop === 'missing' || !isAfter(end.position, from)))
       end = placeAt(from.us + lengthUs, from);
     const last = end?.position ?? getPositionAt(after, from.us + lengthUs);
     position = scene.staysPaused ? from : last;

@@ -3,6 +3,8 @@ import { useCallback } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, LoadedLesson, LoadedLessonScene } from '../../../../lessons';
 import { instantiateScene, readLesson } from '../../../../lessons';
+import { findCorrectedEnd } from '../../../../lessons/earlyEnds';
+import type { TimeBoundary } from '../../../../lessons/types';
 import type { Problem } from '../../../../scenario/types';
 import { buildPreviewDocument } from './buildLesson';
 import { draftStore } from './draftStoreInstance';
@@ -24,6 +26,8 @@ export interface DraftCheck {
   /** Null if the lesson is empty or invalid. Its scenes are in the order of the draft's. */
   readonly loaded: LoadedLesson | null;
   readonly problems: readonly DraftProblem[];
+  /** By key, the right end of each question that ends early. */
+  readonly correctedEnds: ReadonlyMap<string, TimeBoundary | null>;
 }
 
 /** Changes only when the scene's instances or their answers can change, and not with its texts. */
@@ -55,7 +59,8 @@ function findTemplateProblems({ scenes }: LoadedLesson): readonly Problem[] {
 
 async function checkDraft(draft: LessonDraft): Promise<DraftCheck> {
   const lesson = await buildPreviewDocument(draft);
-  if (lesson.scenes.length === 0) return { draft, lesson, loaded: null, problems: [] };
+  if (lesson.scenes.length === 0)
+    return { draft, lesson, loaded: null, problems: [], correctedEnds: new Map() };
   const read = await readLesson(lesson, 'link');
   const found = read.ok ? findTemplateProblems(read.value) : read.problems;
   return {
@@ -63,6 +68,12 @@ async function checkDraft(draft: LessonDraft): Promise<DraftCheck> {
     lesson,
     loaded: read.ok ? read.value : null,
     problems: locateProblems(draft, found),
+    correctedEnds: new Map(
+      (read.ok ? read.value.scenes : []).map((one, at) => [
+        draft.scenes[at]!.key,
+        findCorrectedEnd(one),
+      ]),
+    ),
   };
 }
 

@@ -3,6 +3,7 @@
  * the scenario's most important moment or once the cluster is stable.
  */
 import type { SceneBoundary, LessonScene } from '../../../../lessons';
+import { toSceneBoundary } from '../../../../lessons/sceneBoundaries';
 import type { Fact } from '../../../../engine/protocol';
 import { findFirstMatchingEvent } from '../../../../session/goals/findMatchingEvents';
 import type { RunView } from '../../../../session/types';
@@ -45,11 +46,11 @@ export async function chooseSceneTimeRange(
   const { say: _say, steps: _steps, ...condition } = point;
   if (from === null) return { until: condition };
   if (condition.nth === undefined) return { from, until: condition };
-  // Convert the end condition to an absolute time, because "the nth occurrence" would match a
+  // Convert the end condition to a position, because "the nth occurrence" would match a
   // different event if the lesson scene starts later.
   const preview = await simulateLessonScenePreview({ scenario, until: condition });
   return 'run' in preview && preview.until
-    ? { from, until: { atMs: preview.until.us / 1000 } }
+    ? { from, until: toSceneBoundary(preview.run, preview.from, preview.until) }
     : { from };
 }
 
@@ -73,10 +74,11 @@ function chooseEnd({ scenario, run, from }: LessonScenePreview): SceneBoundary |
     const { say: _say, steps: _steps, ...condition } = point;
     const met = findFirstMatchingEvent(run, [condition], from.event, run.trace.length);
     if (met !== null) {
-      // "The nth occurrence" would match a different event if the lesson scene starts later, so an
-      // absolute time is used in that case.
+      // "The nth occurrence" would match a different event if the lesson scene starts later, so its
+      // position is used in that case.
       const isSame = condition.nth === undefined || from.event === 0;
-      return isSame ? condition : { atMs: run.trace.timeUs(met.event) / 1000 };
+      const end = { event: met.event + 1, us: run.trace.timeUs(met.event) };
+      return isSame ? condition : toSceneBoundary(run, from, end);
     }
   }
   if (untilMs !== undefined && untilMs * 1000 <= run.frontier.us) return null;

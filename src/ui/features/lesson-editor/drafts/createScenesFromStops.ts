@@ -1,6 +1,8 @@
 /** Tells a run in scenes: one for each stop, one for each comment that has lost its step, and one for an exercise's answer. */
 import i18next from 'i18next';
 import type { LessonScene } from '../../../../lessons';
+import { toSceneBoundary } from '../../../../lessons/sceneBoundaries';
+import { isAfter } from '../../../../measure/positions';
 import { getPlacedComments } from '../../../../comments/placeComments';
 import type { Stop } from '../../../../comments/stopTypes';
 import { describeOutcomeRow } from '../../../../export/steps/outcomeRows';
@@ -35,7 +37,6 @@ import { createPhraseTranslator } from '../../../lib/translateCaptions';
 import { describeGivens } from '../../inspector/overview/describeQuestion';
 import type { DraftScene } from './lessonDraft';
 import { makeUniqueTitle, sanitizeLessonText } from './lessonDraft';
-import { isAfter, toSceneBoundary } from './sceneBoundaries';
 
 /** A scene's texts, and where in the run it ends. */
 export interface SceneOutline extends Playhead, Pick<DraftScene, 'title' | 'stop' | 'origin'> {
@@ -155,7 +156,8 @@ export function createScenesFromStops(
   const scenes: DraftScene[] = [];
   let from = RUN_START;
   for (const { event, us, title, caption, stop, origin } of outlines) {
-    const until = toSceneBoundary(run, from, isAfter(from, { event, us }) ? from : { event, us });
+    const end = isAfter(from, { event, us }) ? from : { event, us };
+    const until = toSceneBoundary(run, from, end);
     scenes.push({
       key: generateRandomId(),
       title: makeUniqueTitle(
@@ -165,7 +167,7 @@ export function createScenesFromStops(
       scenario,
       ...(scenes.length > 0 && { continues: true }),
       // The start is a still picture, in which the nodes have started.
-      ...(scenes.length === 0 && !('atMs' in until)
+      ...(scenes.length === 0 && 'events' in until
         ? { from: until, until: { atMs: us / 1000 } }
         : { until }),
       caption: sanitizeLessonText(caption, MAX_DESCRIPTION_CODE_POINTS),
@@ -173,9 +175,7 @@ export function createScenesFromStops(
       ...(stop && { stop }),
       ...(origin && { origin }),
     });
-    // A time includes all events of its instant, unless the scene starts there.
-    if (!('atMs' in until)) from = { event, us };
-    else if (us > from.us) from = { event: run.trace.countAt(us), us };
+    from = end;
   }
   return scenes;
 }

@@ -13,7 +13,13 @@ export type DraftSceneChange = {
 type Chain = readonly [DraftScene, ...DraftScene[]];
 
 function applySceneChange(scene: DraftScene, change: DraftSceneChange): DraftScene {
-  const entries = Object.entries({ ...scene, ...change });
+  // A former end stands in only for the end that corrected it.
+  const isMoved = 'until' in change && JSON.stringify(change.until) !== JSON.stringify(scene.until);
+  const entries = Object.entries({
+    ...scene,
+    ...(isMoved && { formerUntil: undefined }),
+    ...change,
+  });
   return Object.fromEntries(
     entries.filter(([, value]) => value !== undefined),
   ) as unknown as DraftScene;

@@ -1,11 +1,11 @@
 /** Finds what would show a student of homework an answer, and leaves it out. Students can open every scene before they submit. */
+import { isAfter } from '../../../../measure/positions';
 import { isRunAskedAbout } from '../../../../lessons/sceneSteps';
 import { omitTexts } from '../../../../scenario/editing/scenarioKeys';
 import type { Playhead, Session } from '../../../../session/types';
 import { EXERCISE_ANSWER } from './createScenesFromStops';
 import { editDraftScene, findChain } from './draftEdits';
 import type { DraftScene, LessonDraft } from './lessonDraft';
-import { isAfter } from './sceneBoundaries';
 import { deleteDraftScene, listRunGroup } from './sceneGroupEdits';
 import { createLessonSceneSession, locateScene } from './simulateScenePreview';
 import { findOwnStart, getSceneRange } from './stepEdits';

@@ -5,6 +5,7 @@
 import type {
   LessonScene,
   PlayableScene,
+  SceneBoundary,
   SceneDryRun,
   UnreachedSceneBoundary,
 } from '../../../../lessons';
@@ -33,6 +34,15 @@ export interface LessonScenePreview {
   /** The position at which the lesson scene ends, or null if its end condition is never met. */
   readonly until: Playhead | null;
   readonly missing: UnreachedSceneBoundary | null;
+  readonly limit?: QuestionLimit;
+}
+
+/** The place before a fault that students are not told about. No question may reach past it. */
+interface QuestionLimit {
+  readonly position: Playhead;
+  readonly boundary: SceneBoundary;
+  /** The run without that fault and the later ones, which is what a student predicts. */
+  readonly expected: Session;
 }
 
 /**

@@ -4,12 +4,15 @@
  */
 import type { SceneBoundary, AnswerOption, LessonQuestion, LessonTask } from '../../../../lessons';
 import { MAX_ANSWER_OPTIONS } from '../../../../lessons/limits';
+import { toSceneBoundary } from '../../../../lessons/sceneBoundaries';
+import { isAfter } from '../../../../measure/positions';
 import type { EventCondition, NodeId } from '../../../../engine/protocol';
 import type { Goal } from '../../../../scenario/types';
 import { findFirstMatchingEvent as firstMet } from '../../../../session/goals/findMatchingEvents';
 import { listMetricNames } from '../../../../measure/released/lessonMetrics';
 import { evaluateGoal } from '../../../../session/goals/goalEvaluation';
 import { getRunHistory } from '../../../../narration/runHistoryIndex';
+import type { Playhead, RunView } from '../../../../session/types';
 import type { LessonScenePreview } from './simulateScenePreview';
 
 /** Looks up a UI string by its i18n key. */
@@ -26,7 +29,7 @@ export interface SuggestedQuestion {
 }
 
 /** The maximum time that a lesson scene runs just to show that nothing happens. */
-export const MAX_IDLE_WAIT_MS = 3_000;
+export const MAX_IDLE_WAIT_US = 3_000_000;
 
 /**
  * Placeholders that stay in the translated text, so that the lesson can replace them with metrics
@@ -40,38 +43,60 @@ const PLACEHOLDERS = {
 };
 
 const LEADER_ESTABLISHED: EventCondition = { when: 'seated' };
-/** Matches any period with two leaders, even one of only 1 ms. */
-const SPLIT_BRAIN: Goal = { when: 'rivals', forMs: 1 };
+/** An event, because no time passes among held messages. */
+const SPLIT_BRAIN: Goal = { when: 'rivals' };
 const LONG_SPLIT_BRAIN: Goal = { when: 'rivals', forMs: 100 };
 
 const not = (goal: Goal): Goal => ({ not: goal });
 
-/**
- * Returns a condition that matches when a new leader is elected. A leader that the scenario starts
- * with does not match.
- */
-export function getNewLeaderCondition({ scenario, run, from }: LessonScenePreview): EventCondition {
-  const startsWithLeader = run.facts.some(
-    (fact) =>
-      fact.fact === 'seated' &&
-      fact.us === 0 &&
-      fact.event >= from.event &&
-      fact.node === scenario.initial?.leader,
-  );
-  return startsWithLeader ? { ...LEADER_ESTABLISHED, afterMs: 0.001 } : LEADER_ESTABLISHED;
+/** A question names a time, so it covers that whole instant, unless the limit or the run's end comes first. */
+export function findQuestionEnd({ run, limit }: LessonScenePreview, lastUs: number): Playhead {
+  const us = Math.min(run.frontier.us, lastUs);
+  const end = { event: run.trace.countAt(us), us };
+  return limit && isAfter(end, limit.position) ? limit.position : end;
 }
 
+/** An end at the limit names the fault, so that it also comes before that fault in each variant. */
+export const toQuestionEnd = (
+  { run, from, limit }: LessonScenePreview,
+  end: Playhead,
+): SceneBoundary =>
+  limit && !isAfter(limit.position, end) ? limit.boundary : toSceneBoundary(run, from, end);
+
 /**
- * Returns the first electable node that meets `condition` after the lesson scene starts, or null if
- * none does in the simulated events.
+ * Returns a condition that matches when a new leader is elected, or else one of `node`. A leader that
+ * the scenario starts with does not match.
  */
+export function getNewLeaderCondition(
+  { scenario, run, from }: LessonScenePreview,
+  node?: NodeId | readonly NodeId[],
+): EventCondition {
+  const condition = { ...LEADER_ESTABLISHED, ...(node !== undefined && { node }) };
+  const [first, second] = run.leadershipPeriods.filter(
+    ({ fromEvent, fromUs }) => fromUs === 0 && fromEvent >= from.event,
+  );
+  if (first === undefined || first.leader !== scenario.initial?.leader) return condition;
+  // A time also suits variants that start without a leader, but held moves can elect one at time 0.
+  if (second === undefined) return { ...condition, afterMs: 0.001 };
+  return [node ?? first.leader].flat().includes(first.leader)
+    ? { ...condition, nth: 2 }
+    : condition;
+}
+
+type NodeCondition = (node: NodeId | readonly NodeId[]) => EventCondition;
+
+const becomesCandidate: NodeCondition = (node) => ({ when: 'stands', node });
+
+/** Returns the first electable node that meets `condition` in the range, or null if none does. */
 function findFirstMatch(
-  { run, from }: LessonScenePreview,
-  condition: EventCondition,
+  run: RunView,
+  condition: NodeCondition,
+  from: Playhead,
+  to: Playhead,
 ): FirstMatch | null {
   const { candidates } = run.world;
   const all = candidates.flatMap((node) => {
-    const met = firstMet(run, [{ ...condition, node }], from.event, run.trace.length);
+    const met = firstMet(run, [condition(node)], from.event, to.event, from.event);
     return met === null ? [] : [{ node, event: met.event }];
   });
   return all.sort((a, b) => a.event - b.event)[0] ?? null;
@@ -103,7 +128,7 @@ function createYesNoOptions(
  */
 function createNodeOptions(
   { run }: LessonScenePreview,
-  condition: EventCondition,
+  right: NodeCondition,
   { node: winner }: FirstMatch,
   translate: TranslateFn,
 ): readonly AnswerOption[] {
@@ -116,8 +141,7 @@ function createNodeOptions(
   );
   const named = candidates.slice(start, start + size);
   const others = candidates.filter((id) => !named.includes(id));
-  const right = (node: NodeId | readonly NodeId[]): Goal => ({ ...condition, node });
-  const because = translate(`ready.${condition.when}.because`, PLACEHOLDERS);
+  const because = translate(`ready.${right(winner).when}.because`, PLACEHOLDERS);
   return [
     ...named.map((id): AnswerOption => ({ text: id, right: right(id), because })),
     ...(others.length === 0
@@ -183,6 +207,12 @@ const listClaimants = ({ run }: LessonScenePreview, events: number): readonly No
     .believers.after(events)
     .map(({ node }) => node);
 
+function hasRivalsAfter(run: RunView, from: Playhead): boolean {
+  const { believers } = getRunHistory(run);
+  const later = believers.changes(run.trace.length).slice(believers.changes(from.event).length);
+  return later.some(({ value }) => value.length > 1);
+}
+
 /** True if the first picture already shows the node as a leader, which it stays up to `event`. */
 export function isShownLeading(preview: LessonScenePreview, node: NodeId, event: number): boolean {
   for (let at = preview.from.event; at <= event; at++)
@@ -196,7 +226,10 @@ const isElectionShown = ({ run, from }: LessonScenePreview): boolean =>
     ({ fact, event }) => event < from.event && ['attempt', 'seated'].includes(fact),
   )?.fact === 'attempt';
 
-/** Returns the questions that fit this run, most instructive first. None has its answer in the first picture. */
+/**
+ * Returns the questions that fit this run, most instructive first. None has its answer in the first picture,
+ * and none is about something that the limit cuts short: its key would be No, although Yes is the right forecast.
+ */
 export function suggestQuestions(
   preview: LessonScenePreview,
   translate: TranslateFn,
@@ -221,31 +254,32 @@ export function suggestQuestions(
     );
   }
   const newLeader = getNewLeaderCondition(preview);
-  const [elected, firstCandidate] = [
-    findFirstMatch(preview, newLeader),
-    findFirstMatch(preview, { when: 'stands' }),
+  const becomesLeader: NodeCondition = (node) => getNewLeaderCondition(preview, node);
+  const last = preview.limit?.position ?? run.frontier;
+  const expected = preview.limit?.expected ?? run;
+  const [elected, firstCandidate, expectedLeader] = [
+    findFirstMatch(run, becomesLeader, from, last),
+    findFirstMatch(run, becomesCandidate, from, last),
+    findFirstMatch(expected, becomesLeader, from, expected.frontier),
   ];
-  const addElected = (): void => {
-    const explanation = translate(
-      elected === null ? 'ready.elected.none' : 'ready.seated.because',
-      PLACEHOLDERS,
-    );
-    const lastMs = Math.min(from.us / 1000 + MAX_IDLE_WAIT_MS, run.frontier.us / 1000);
-    const known = elected === null ? { atMs: Math.floor(lastMs) } : newLeader;
-    add('elected', createYesNoOptions(translate, newLeader, explanation), known);
-  };
-  const isDecided = elected !== null && isShownLeading(preview, elected.node, elected.event);
-  if (elected === null) addElected();
-  else if (!isDecided)
-    add('seated', createNodeOptions(preview, newLeader, elected, translate), newLeader);
-  const metGoal = [LONG_SPLIT_BRAIN, SPLIT_BRAIN].find(
-    (goal) => evaluateGoal(run, goal, from, run.frontier).met,
-  );
+  const addElected = (because: string, end: SceneBoundary): void =>
+    add('elected', createYesNoOptions(translate, newLeader, translate(because, PLACEHOLDERS)), end);
+  const isElectionOpen = elected !== null && !isShownLeading(preview, elected.node, elected.event);
+  const idleEnd = findQuestionEnd(preview, from.us + MAX_IDLE_WAIT_US);
+  // While messages are held, the lecturer decides whether an election ends.
+  const isHeld = getRunHistory(run).holding.after(idleEnd.event).length > 0;
+  if (expectedLeader === null && !isHeld && isAfter(idleEnd, from))
+    addElected('ready.elected.none', toQuestionEnd(preview, idleEnd));
+  if (isElectionOpen)
+    add('seated', createNodeOptions(preview, becomesLeader, elected, translate), newLeader);
+  const isMetBy = (goal: Goal, to: Playhead): boolean => evaluateGoal(run, goal, from, to).met;
+  const metGoal = [LONG_SPLIT_BRAIN, SPLIT_BRAIN].find((goal) => isMetBy(goal, last));
   const explanation = translate(
     metGoal === undefined ? 'ready.rivals.none' : 'ready.rivals.because',
   );
-  const isShown = until !== null && evaluateGoal(run, SPLIT_BRAIN, from, until).met;
-  if (listClaimants(preview, from.event).length < 2)
+  const isShown = until !== null && isMetBy(SPLIT_BRAIN, until);
+  const expectsRivals = hasRivalsAfter(expected, from);
+  if (listClaimants(preview, from.event).length < 2 && expectsRivals === isMetBy(SPLIT_BRAIN, last))
     add(
       'rivals',
       createYesNoOptions(translate, SPLIT_BRAIN, explanation),
@@ -259,15 +293,13 @@ export function suggestQuestions(
     firstCandidate !== null &&
     (elected === null || firstCandidate.event < elected.event)
   ) {
-    const node = run.world.candidates;
-    add('stands', createNodeOptions(preview, { when: 'stands' }, firstCandidate, translate), {
-      when: 'stands',
-      node,
-    });
+    const options = createNodeOptions(preview, becomesCandidate, firstCandidate, translate);
+    add('stands', options, becomesCandidate(run.world.candidates));
   }
-  if (elected !== null && !isDecided) {
-    if (!isExercise) add('length', createDurationOptions(translate), newLeader);
-    addElected();
+  if (isElectionOpen) {
+    if (!isExercise && run.trace.timeUs(elected.event) > from.us)
+      add('length', createDurationOptions(translate), newLeader);
+    addElected('ready.seated.because', newLeader);
   }
   return suggestions;
 }

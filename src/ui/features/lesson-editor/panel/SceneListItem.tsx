@@ -9,6 +9,7 @@ import {
 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
+import { correctEnd } from '../../../../lessons/earlyEnds';
 import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { Button } from '../../../components/Button';
 import { useApp } from '../../../state/context/appContext';
@@ -95,6 +96,7 @@ export function SceneListItem({ scene, number, isOpen, check, reorder, drop }: P
       </div>
       <SceneRelations scene={scene} />
       <StopWarning scene={scene} isOpen={isOpen} />
+      <EarlyEndWarning scene={scene} check={check} />
       {/* An open template shows its problems next to what it varies. */}
       {!(isOpen && (scene.vary ?? scene.textOnly) && !isTextSlide(scene)) && (
         <ProblemList problems={check?.problems.filter((one) => one.key === key) ?? []} />
@@ -130,6 +132,29 @@ function StopWarning({ scene: { key, stop }, isOpen }: Pick<Props, 'scene' | 'is
           {t('writing.keepStop')}
         </Button>
       )}
+    </div>
+  );
+}
+
+function EarlyEndWarning({ scene, check }: Pick<Props, 'scene' | 'check'>): ReactNode {
+  const { t } = useEditorTexts();
+  const { key } = scene;
+  const end = check?.correctedEnds.get(key);
+  // The check lags behind the draft.
+  if (!end || check?.draft.scenes.find((one) => one.key === key)?.until !== scene.until)
+    return null;
+  const correct = (): void => {
+    document.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus();
+    updateDraftScene(key, correctEnd(scene, end));
+  };
+  return (
+    <div className="callout stack stack--tight scene__warning">
+      <p role="alert">
+        <Flag size={14} aria-hidden /> {t('writing.earlyEnd')}
+      </p>
+      <Button variant="outlined" onPress={correct}>
+        {t('writing.correctEnd')}
+      </Button>
     </div>
   );
 }

@@ -10,7 +10,7 @@ import { createLessonSceneSession } from '../drafts/simulateScenePreview';
 import {
   captureComparedScenarios,
   shouldCaptureEntireRun,
-  playheadToSceneBoundary,
+  captureSceneStart,
   captureSceneScenario,
   getUnmodifiedLessonScene,
   captureSceneViewSettings,
@@ -34,8 +34,8 @@ async function captureCurrentScene(app: App): Promise<LessonScene> {
   const taken = draftStore.store.getState().draft.scenes.map(({ title }) => title);
   const isEntireRun = isHomework() || shouldCaptureEntireRun(app);
   const [title, show] = [suggestSceneTitle(app, taken, isEntireRun), captureSceneViewSettings(app)];
-  const { scenario: given, playhead, commands } = app.session;
-  const from = playheadToSceneBoundary(playhead);
+  const { scenario: given, commands } = app.session;
+  const from = captureSceneStart(app.session);
   const [compared, captured] = [captureComparedScenarios(app), await captureSceneScenario(app)];
   // Scenes of one run are recognized by having exactly the same scenario.
   const shown = app.router.shown.getState() === 'simulate' ? await findStagedScene() : undefined;

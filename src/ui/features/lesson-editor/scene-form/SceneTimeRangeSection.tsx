@@ -1,10 +1,11 @@
 /** Shows when a lesson scene starts and ends, with buttons that set either time to the playhead. */
 import type { ReactNode } from 'react';
+import { isAfter } from '../../../../measure/positions';
 import { dependsOnScene } from '../../../../lessons/sceneSteps';
 import type { Playhead } from '../../../../session/types';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { Button } from '../../../components/Button';
-import { moveSceneBoundaryToPlayhead } from './openSceneOnStage';
+import { endSceneAtPlayhead, startSceneAtPlayhead } from './openSceneOnStage';
 import { isSceneOnStage } from './stagedRun';
 import type { DraftScene } from '../drafts/lessonDraft';
 import { hasRules } from '../drafts/stepEdits';
@@ -38,13 +39,15 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
     );
   }
   const { from, until, missing } = preview;
-  const { us } = app.session.playhead;
+  const { playhead } = app.session;
   const notOnStageReason = isSceneOnStage(scene.key) ? null : t('writing.notOnStage');
   // A scene may end where it starts, unless its question or its task needs some of the run.
-  const leastUs = (scene.ask && dependsOnScene(scene.ask)) || scene.task ? 1 : 0;
-  const isTooLate = until !== null && !hasRules(scene) && until.us - us < leastUs;
+  const needsRun = (scene.ask && dependsOnScene(scene.ask)) || scene.task;
+  const isRange = (start: Playhead, end: Playhead): boolean =>
+    needsRun ? isAfter(end, start) : !isAfter(start, end);
+  const isTooLate = until !== null && !hasRules(scene) && !isRange(playhead, until);
   const tooLateReason = isTooLate ? t('writing.tooLate') : null;
-  const tooEarlyReason = us - from.us < leastUs ? t('writing.tooEarly') : null;
+  const tooEarlyReason = isRange(from, playhead) ? null : t('writing.tooEarly');
   const formatPosition = (place: Playhead): string =>
     getTimeFormatter(preview.scenario).instant(getClockUs(preview.run, place));
   return (
@@ -55,7 +58,7 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
         disabledReason={
           scene.continues ? t('writing.stepStart') : (notOnStageReason ?? tooLateReason)
         }
-        onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'from')}
+        onPress={() => void startSceneAtPlayhead(app, scene)}
       >
         {t('writing.opensHere')}
       </Button>
@@ -71,7 +74,7 @@ export function SceneRangeSection({ scene, preview }: Props): ReactNode {
         disabledReason={
           hasRules(scene) ? t('writing.rulesHint') : (notOnStageReason ?? tooEarlyReason)
         }
-        onPress={() => void moveSceneBoundaryToPlayhead(app, scene.key, 'until')}
+        onPress={() => void endSceneAtPlayhead(app, scene.key, from)}
       >
         {t('writing.endsHere')}
       </Button>

@@ -8,25 +8,32 @@ import type { AnswerSpec, LessonScene, SceneDryRun } from '../../../../lessons';
 import {
   computeAnswer,
   computeCorrectResponse,
+  convertUserCommandsToScript,
   describeInstance,
   finishSceneDryRun,
   readLesson,
 } from '../../../../lessons';
 import { BUILT_IN_PLACEHOLDER_NAMES } from '../../../../lessons/fillMetricPlaceholders';
 import { explainAnswer } from '../../../../lessons/questions/explainAnswer';
-import { unwrap } from '../../../../lessons/testing/loadTestLesson';
+import { recordCrashAtStop } from '../../../../lessons/testing/crashAtStop';
+import { loadScene, unwrap } from '../../../../lessons/testing/loadTestLesson';
 import { narrationTexts } from '../../../../narration/narrationTexts';
 import type { Scenario } from '../../../../scenario/types';
+import { openHeldRun, playMoves } from '../../../../session/testing/playMoves';
 import type { Playhead, Session } from '../../../../session/types';
 import { getClockUs } from '../../../../session/clockTime';
 import { findSequel, prepareExerciseAfterStep } from '../drafts/askAfterStep';
+import type { LessonScenePreview } from '../drafts/simulateScenePreview';
 import { createScenesFromStops, outlineScenes } from '../drafts/createScenesFromStops';
 import type { LessonDraft } from '../drafts/lessonDraft';
 import { draftToLesson } from '../drafts/lessonDraft';
 import { convertToHomework } from '../drafts/revealingScenes';
-import { createLessonSceneSession } from '../drafts/simulateScenePreview';
+import {
+  createLessonSceneSession,
+  simulateLessonScenePreview,
+} from '../drafts/simulateScenePreview';
 import type { SuggestedQuestion } from '../drafts/suggestExercises';
-import { offerAfterStep } from './exerciseOffers';
+import { offerAfterStep, offerAtStart } from './exerciseOffers';
 
 initTranslations({}, narrationTexts);
 registerUiTranslations(lessonEditorTexts);
@@ -174,6 +181,60 @@ it.each(Object.keys(DEMOS))(
     expect(counted).toBeGreaterThan(20);
   },
 );
+
+describe('a second fault', () => {
+  /** Returns the key of each multiple-choice question that is offered at the first crash. */
+  async function listKeys(scenario: Scenario) {
+    const { draft } = await turnIntoLesson(scenario);
+    const at = draft.scenes.findIndex(({ title }) => title === 'n4 crashes');
+    const keys: Record<string, string> = {};
+    for (const offer of (await offerAfterStep(draft, draft.scenes[at]!))!.choices) {
+      const [, homework] = await ask(draft, at, offer);
+      keys[offer.id] = offer.ask.options![computeCorrectResponse(homework!)!.value as number]!.text;
+    }
+    return keys;
+  }
+
+  it('at the new leader’s step leaves that step in the range', async () => {
+    const { scenario } = await recordCrashAtStop();
+    expect(await listKeys(scenario)).toMatchObject({ elected: 'Yes', seated: 'n3' });
+  });
+
+  it('in mid-election does not make No the key', async () => {
+    const { scenario, stop } = await recordCrashAtStop();
+    const crash = { atMs: stop.us / 1000 - 20, do: 'crash', node: 'n3' } as const;
+    const keys = await listKeys({ ...scenario, commands: scenario.commands!.with(1, crash) });
+    expect(Object.keys(keys)).toEqual(['rivals', 'stands']);
+  });
+
+  it('leaves No as the key if no leader would be elected without it', async () => {
+    const commands = [
+      { atMs: 50, do: 'crash', node: ['n2', 'n3'] },
+      { atMs: 100, do: 'crash', node: 'n4' },
+      { atMs: 900, do: 'restart', node: ['n2', 'n3'] },
+    ] as const;
+    const scenario = {
+      v: 2,
+      algorithm: 'raft',
+      nodes: 4,
+      initial: { leader: 'n4' },
+      commands,
+    } as const;
+    expect(await listKeys(scenario)).toMatchObject({ elected: 'No' });
+  });
+});
+
+it('counts a leader that held moves elect at time 0, but not the initial one', async () => {
+  const run = await openHeldRun({ initial: { leader: 'n1' } });
+  playMoves(run, 'timeout n2, deliver n2>n3, deliver n3>n2, deliver n2>n3');
+  const scenario = convertUserCommandsToScript(run.toScenario());
+  const preview = (await simulateLessonScenePreview({ scenario })) as LessonScenePreview;
+  const { ask: question, until } = offerAtStart('', preview, []).choices.find(
+    ({ id }) => id === 'seated',
+  )!;
+  const scene = await loadScene({ scenario, ask: question, until });
+  expect(computeCorrectResponse(scene)).toEqual({ type: 'choice', value: 1 });
+});
 
 describe('Tanenbaum’s example', () => {
   it.each([

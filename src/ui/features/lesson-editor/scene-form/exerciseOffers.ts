@@ -50,7 +50,7 @@ export async function offerAfterStep(
 ): Promise<ExerciseOffers | null> {
   const sequel = await findSequel(draft, step);
   if (sequel === null) return null;
-  const { preview, whole } = sequel;
+  const { preview } = sequel;
   const { run, scenario, continued, from, until } = preview;
   const isOpen = ({ spec }: AnswerSpecSuggestion): boolean => {
     const answer = spec.type === 'node' && computeAnswer(run, spec, from, until);
@@ -66,6 +66,5 @@ export async function offerAfterStep(
   return {
     ...offerAtStart(step.key, preview, specs.filter(isOpen)),
     isAfterStep: true,
-    tasks: suggestTasks(whole, translate),
   };
 }

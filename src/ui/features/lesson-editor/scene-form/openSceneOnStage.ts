@@ -1,13 +1,16 @@
 /** Shows the scenes of a draft in the cluster view, and sets their start and end from the playhead. */
-import type { SceneBoundary } from '../../../../lessons';
 import { loadSceneComparisonClusters } from '../../../../lessons';
+import { toSceneBoundary } from '../../../../lessons/sceneBoundaries';
 import { getSceneView, isNarratedStep } from '../../../../lessons/sceneSteps';
+import { isPuzzle } from '../../../../lessons/taskActionKinds';
+import type { Playhead } from '../../../../session/types';
 import type { App } from '../../../state/context/appContext';
 import { getComparison } from '../../../state/context/currentMode';
 import { advanceToTimeOf } from '../../../state/player/seekToStart';
 import { applyScenarioViewSettings } from '../../../state/stores/scenarioViewSettings';
-import { playheadToSceneBoundary } from '../drafts/captureRunAsScene';
+import { captureSceneStart } from '../drafts/captureRunAsScene';
 import { draftStore, updateDraftScene } from '../drafts/draftStoreInstance';
+import type { DraftScene } from '../drafts/lessonDraft';
 import { listRunGroup } from '../drafts/sceneGroupEdits';
 import { simulateLessonScenePreview } from '../drafts/simulateScenePreview';
 import { getSceneRange } from '../drafts/stepEdits';
@@ -72,19 +75,22 @@ export async function chooseScene(app: App, key: string): Promise<void> {
 }
 
 /** Setting the start also makes the faults of an attempt at the task part of the scene. */
-export async function moveSceneBoundaryToPlayhead(
-  app: App,
+export async function startSceneAtPlayhead({ session }: App, scene: DraftScene): Promise<void> {
+  // A puzzle starts after all commands of its instant.
+  const { us } = session.playhead;
+  const time = us > 0 ? { atMs: us / 1000 } : undefined;
+  const from = isPuzzle(scene) ? time : captureSceneStart(session);
+  await saveStagedFaults();
+  updateDraftScene(scene.key, { from, stop: undefined });
+}
+
+export async function endSceneAtPlayhead(
+  { session }: App,
   key: string,
-  edge: 'from' | 'until',
+  from: Playhead,
 ): Promise<void> {
-  const place: SceneBoundary = playheadToSceneBoundary(app.session.playhead) ?? { atMs: 0 };
-  await (edge === 'from' ? saveStagedFaults() : findStagedScene());
-  const isStart = edge === 'from' && 'atMs' in place && place.atMs === 0;
-  updateDraftScene(key, {
-    [edge]: isStart ? undefined : place,
-    stop: undefined,
-    // The author has now chosen the end time, so removing the question must not restore the old
-    // one.
-    ...(edge === 'until' && { previousEnd: undefined }),
-  });
+  const until = toSceneBoundary(session, from, session.playhead);
+  await findStagedScene();
+  // The author has now chosen the end, so removing the question must not restore the old one.
+  updateDraftScene(key, { until, stop: undefined, previousEnd: undefined });
 }

@@ -65,6 +65,7 @@ const getRange = ({
   beside,
   from,
   until,
+  formerUntil,
   stop,
   caption,
 }: DraftScene): DraftSceneChange => ({
@@ -72,6 +73,7 @@ const getRange = ({
   beside,
   from,
   until,
+  formerUntil,
   stop,
   caption,
 });

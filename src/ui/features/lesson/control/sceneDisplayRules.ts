@@ -1,4 +1,5 @@
 /** Decides how the open lesson scene is shown: as homework, as an exercise sheet, or with its run. */
+import { isWholeInstant } from '../../../../lessons/sceneBoundaries';
 import type { LessonScene, LoadedLessonScene } from '../../../../lessons';
 import {
   findEarlierRules,
@@ -116,7 +117,7 @@ function opensOnInitialState({
   beside,
   continued,
 }: LoadedLessonScene): boolean {
-  return !beside && !continued && 'atMs' in from && from.atMs === 0;
+  return !beside && !continued && isWholeInstant(from) && from.atMs === 0;
 }
 
 /** True if a figure and the givens replace the cluster view until the run plays. */
