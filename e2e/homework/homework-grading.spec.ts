@@ -9,8 +9,9 @@ import type { Page } from 'playwright/test';
 import { expectNoAxeViolations } from '../support/axeChecks';
 import { ConclavePage } from '../support/conclavePageObject';
 import { GradingPage, TaskSubmissionPage } from '../support/gradingPageObject';
-import { ExercisePage } from '../support/homeworkPageObject';
+import { ExercisePage, HomeworkPage } from '../support/homeworkPageObject';
 import { TeachPage } from '../support/learnPageObject';
+import { LessonEditorPage } from '../support/lessonEditorPageObject';
 import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { SharePage } from '../support/sharePageObject';
@@ -263,4 +264,54 @@ test('grading offers a draft that was edited after it was chosen', FULL, async (
   await grading.useDraft.click();
   await expect(grading.homework).toHaveText('Sheet 1');
   await expect(grading.useDraft).toBeHidden();
+});
+
+test('corrects a range that ends early, when grading and in the editor', FULL, async ({ page }) => {
+  const crash = { do: 'crash', node: 'leader', after: 1 };
+  const scenario = {
+    v: 2,
+    algorithm: 'bully',
+    nodes: 4,
+    initial: { leader: 'n4' },
+    commands: [100, 1112.154].map((atMs) => ({ atMs, ...crash })),
+  };
+  const options = [
+    { text: 'Yes', right: { when: 'seated' } },
+    { text: 'No', right: { not: { when: 'seated' } } },
+  ];
+  const ask = { text: 'Will a new leader be elected?', options };
+  const scenes = [{ title: 'Crash', scenario, from: { atMs: 100 }, until: { atMs: 1112 }, ask }];
+  const lesson = { v: 1, title: 'Two crashes', mode: 'homework', scenes };
+  const buffer = Buffer.from(JSON.stringify(lesson));
+  const homework = new HomeworkPage(page);
+  const { conclave } = homework;
+  await homework.openFile(lesson);
+  await homework.enter('7');
+  await homework.choice(/No$/).check();
+  await homework.review.click();
+  const link = await homework.copySubmissionLink();
+
+  const grading = new GradingPage(conclave);
+  await page.reload();
+  await homework.proveAuthorship(buffer);
+  await expect(page.getByRole('alert')).toContainText('The answer key of “Crash” is wrong.');
+  await homework.grade.click();
+  await expect(conclave.button('Correct the range')).toBeVisible();
+  await grading.checkPastedAnswers(link);
+  await expect(grading.totals).toHaveText([/^1/]);
+  await conclave.button('Correct the range').click();
+  await expect(grading.rows.last()).toContainText('Points kept from an earlier version');
+  await expect(grading.totals).toHaveText([/^1/]);
+
+  const editor = new LessonEditorPage(conclave);
+  await conclave.goToPage('Teach');
+  await page
+    .locator('input[name="Open file"]')
+    .setInputFiles({ name: 'old.json', mimeType: 'application/json', buffer });
+  await expect(editor.error).toContainText('The answer key is wrong');
+  await conclave.button('Correct the range').click();
+  await expect(editor.error).toHaveCount(0);
+  expect(JSON.parse((await editor.saveFile()).text)).toMatchObject({
+    scenes: [{ until: { atMs: 1112.154, commands: 0 }, formerUntil: { atMs: 1112 } }],
+  });
 });

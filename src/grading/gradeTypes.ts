@@ -13,6 +13,8 @@ export interface Score {
   readonly points: number;
   /** Why the student did not get full points. */
   readonly reason?: string;
+  /** Why the student got points that the same work would not earn today. */
+  readonly keptBecause?: string;
   /** The title of the scene that the student got from a pool. */
   readonly alternative?: string;
 }
@@ -26,6 +28,7 @@ export interface Flag {
     | 'matchingAnswers'
     | 'unknownId'
     | 'lessonChanged'
+    | 'pointsKept'
     | 'equalProgram'
     | 'nameMismatch'
     | 'loadError'

@@ -23,7 +23,9 @@ export type TaskActionKind = (typeof TASK_ACTION_KINDS)[number];
 
 /** The keys of a scene that choose its actions. */
 interface SceneActions {
-  readonly task?: { readonly actions?: readonly TaskActionKind[]; readonly forbidsOthers?: true };
+  readonly task?:
+    | { readonly actions?: readonly TaskActionKind[]; readonly forbidsOthers?: boolean }
+    | undefined;
   readonly freePlay?: readonly TaskActionKind[];
 }
 
@@ -36,12 +38,12 @@ export const getOfferedActions = ({
 export const isPuzzle = (scene: SceneActions): boolean =>
   getOfferedActions(scene)?.includes('deliver') === true;
 
-/** Returns null if nothing is forbidden. */
+/** Returns null if nothing is forbidden. By default, only a puzzle forbids what it does not list. */
 export const getAllowedActions = ({
   task,
   freePlay,
 }: SceneActions): readonly TaskActionKind[] | null =>
-  (task?.forbidsOthers ? task.actions : freePlay) ?? null;
+  ((task?.forbidsOthers ?? isPuzzle({ task })) ? task?.actions : freePlay) ?? null;
 
 export const isActionAllowed = (scene: SceneActions, action: CommandAction): boolean =>
   getAllowedActions(scene)?.some((kind) => kind === action.do) ?? true;

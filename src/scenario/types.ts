@@ -259,6 +259,8 @@ export interface LessonAnswerMetadata {
   readonly lesson: string;
   /** The student's name, if given. */
   readonly by?: string;
+  /** The student's release, as in `versions/formerReleases.ts`. Links up to version 0.6 have none. */
+  readonly revision?: number;
 }
 
 /** A run as stored in a share link. */

@@ -7,6 +7,8 @@ import { expect, it } from 'vitest';
 import type { CliIo } from '../stdioAndFileAccess';
 import { encodeLessonLink } from '../../lessons/index';
 import type { Lesson } from '../../lessons/index';
+import { formatSubmissionFile } from '../../lessons/submission';
+import { recordCrashAtStop } from '../../lessons/testing/crashAtStop';
 import { withOnStart } from '../../programs/testing/runProgram';
 import { withProgramsAllowed } from '../../programs/testing/withProgramsAllowed';
 import { runCommandLine } from '../commandLineProgram';
@@ -177,4 +179,22 @@ it('records the variants of new homework, and refuses homework that may be hande
   const again = await runCli(argv, { 'in.json': JSON.parse(first.written.join('')) });
   expect(again).toMatchObject({ code: 0, stdout: first.stdout, written: first.written });
   expect(again.stderr).not.toContain('not recorded yet');
+});
+
+it('reports a range that ends early, also when grading, and corrects it', async () => {
+  const { scenario, stop } = await recordCrashAtStop();
+  const ask = { text: 'Who leads?', answer: { type: 'node', of: 'leader' } };
+  const scenes = [{ title: 'Q', scenario, until: { atMs: (stop.us - 1) / 1000 }, ask }];
+  const submission = formatSubmissionFile({ v: 1, lesson: 'Old', studentId: '7', answers: [] });
+  const files = {
+    'old.json': { v: 1, title: 'Old', mode: 'homework', scenes },
+    'answer.txt': submission.trim().split('\n').at(-1),
+  };
+  const hint = expect.stringMatching(/Q: The answer key is wrong.*--correct/) as string;
+  expect(await runCli(['lesson', 'old.json'], files)).toMatchObject({ code: 14, stderr: hint });
+  expect(await runCli(['grade', 'old.json', 'answer.txt'], files)).toMatchObject({ stderr: hint });
+  const { code, written } = await runCli(['lesson', 'old.json', '--correct', 'new.json'], files);
+  expect(code).toBe(0);
+  const report = await runCli(['lesson', 'new.json'], { 'new.json': JSON.parse(written.join('')) });
+  expect(JSON.parse(report.stdout)).toMatchObject({ scenes: [{ answer: { value: 'n3' } }] });
 });

@@ -3,6 +3,7 @@
  * behaves as its author intended.
  */
 import type { LessonSceneReport } from '../../lessons/reportTypes';
+import { correctEarlyEnds, listEarlyEnds } from '../../lessons/earlyEnds';
 import { createLessonCheckReport } from '../../lessons/lessonCheckReport';
 import { readTaskSolutions } from '../../lessons/readTaskSolutions';
 import type { TaskSolutions } from '../../lessons/readTaskSolutions';
@@ -115,11 +116,22 @@ async function saveWithVariants(loaded: LoadedLesson, path: string, io: CliIo): 
   io.log(`The variants are recorded in ${path}. Hand out that file, and grade with it.`);
 }
 
+async function saveCorrected(loaded: LoadedLesson, path: string, io: CliIo): Promise<LoadedLesson> {
+  const count = formatCountWithNoun(listEarlyEnds(loaded).length, 'question');
+  const corrected = await correctEarlyEnds(loaded);
+  if (!corrected.ok) throw createInvalidInputError('The lesson', corrected.problems);
+  await writeLinesToFile(path, [JSON.stringify(corrected.value.lesson, null, 2)], io);
+  io.log(`Corrected ${count} in ${path}. Grade with that file.`);
+  return corrected.value;
+}
+
 /** Runs the `lesson` subcommand, which fails if any step of the lesson has a problem. */
 export async function runLessonSubcommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
   const studentId = args.options['student'];
-  const lesson = await loadLessonInput(source, io);
+  const given = await loadLessonInput(source, io);
+  const { correct } = args.options;
+  const lesson = correct === undefined ? given : await saveCorrected(given, correct, io);
   const loaded = studentId === undefined ? lesson : await loadStudentLesson(lesson, studentId);
   const path = args.options['solutions'];
   const solutions = path === undefined ? null : await loadSolutions(path, loaded, io);

@@ -7,6 +7,7 @@ import {
   formatGradesCsvFile,
   listReasons,
 } from '../../grading/gradebooks/gradesCsv';
+import { EARLY_END_PROBLEM, listEarlyEnds } from '../../lessons/earlyEnds';
 import type { LoadedLesson } from '../../lessons/readLesson';
 import { truncateWithEllipsis } from '../../scenario/validation/validationProblems';
 import type { ExitCode } from '../exitCodesAndErrors';
@@ -83,7 +84,8 @@ export async function runGradeHomeworkCommand(
   }
   advance?.(Infinity);
   if (!step.value.ok) throw createInvalidInputError(lessonSource, step.value.problems, 'graded');
-  const grades = step.value.value;
+  const earlyEnds = listEarlyEnds(lesson).map((title) => `${title}: ${EARLY_END_PROBLEM}`);
+  const grades = { ...step.value.value, warnings: [...step.value.value.warnings, ...earlyEnds] };
   if (grades.students.every(({ status }) => status !== 'graded')) {
     const [reason] = [...grades.students.flatMap(({ notes }) => notes), ...grades.unassigned];
     const problem = `No submission for "${grades.lesson}" was found.`;

@@ -39,8 +39,8 @@ const NO_ANSWER = {
 
 function formatResult({ link, solved, acts, why }: GradedAnswer): string {
   if (link === '') return 'no answer';
-  if (solved) return `solved with ${formatCountWithNoun(acts ?? 0, 'action')}`;
-  return why === undefined ? 'not solved' : `not solved. ${why}`;
+  const result = solved ? `solved with ${formatCountWithNoun(acts ?? 0, 'action')}` : 'not solved';
+  return why === undefined ? result : `${result}. ${why}`;
 }
 
 function summarize(answers: readonly GradedAnswer[], width: number): string[] {

@@ -372,6 +372,10 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--solutions <file>', 'also verify that the solutions in this JSON file solve the tasks'],
       ['--student <id>', "check this student's variant of the lesson"],
       ['--record <file>', 'also save the lesson with its variants recorded, ready to hand out'],
+      [
+        '--correct <file>',
+        'correct the ranges that version 0.6 ended too early, and save the lesson',
+      ],
       REPORT_FORMAT_OPTION,
     ],
     examples: [

@@ -10,7 +10,7 @@ import type { AssignedItem, Person } from '../submissions/assignToStudents';
 import { assignToStudents } from '../submissions/assignToStudents';
 import type { Attempt, StudentWork } from './flagSubmissions';
 import { countMismatches, createFlagger, isIdUnverifiable } from './flagSubmissions';
-import type { ClassGrades, StudentGrade } from '../gradeTypes';
+import type { ClassGrades, Flag, GradeColumn, Score, StudentGrade } from '../gradeTypes';
 import { noteGroup, warnOfAnonymity } from '../rosters/lmsAccounts';
 import type { ReceivedItem } from '../submissions/receiveSubmissions';
 import { receiveSubmissions } from '../submissions/receiveSubmissions';
@@ -96,7 +96,7 @@ function* scoreAttempt(attempt: Attempt | null): Generator<void, Marks> {
   if (attempt.owner === undefined)
     return { total: sumPoints(earned.map(({ points }) => points)), scores: earned };
   // Reasons can reach the student as feedback, so they do not name the other student.
-  const scores = earned.map(({ reason, ...score }) => ({
+  const scores = earned.map(({ reason, keptBecause: _, ...score }) => ({
     ...score,
     points: 0,
     reason:
@@ -106,6 +106,11 @@ function* scoreAttempt(attempt: Attempt | null): Generator<void, Marks> {
   }));
   return { total: 0, scores, scoresIfAccepted: earned };
 }
+
+const flagKeptPoints = (scores: readonly Score[], columns: readonly GradeColumn[]): Flag[] =>
+  scores.flatMap(({ keptBecause }, at) =>
+    keptBecause ? { kind: 'pointsKept', message: `${columns[at]!.title}: ${keptBecause}` } : [],
+  );
 
 /** Leaves out the roster's namesakes who have their rows as accounts. */
 function removeUnclearNamesakes(
@@ -218,7 +223,7 @@ export async function* gradeHomework(
       email: person.email,
       status: counted !== null ? 'graded' : notes.length > 0 ? 'unreadable' : 'missing',
       ...marks,
-      flags: listFlags(work),
+      flags: [...listFlags(work), ...flagKeptPoints(marks.scores, columns)],
       notes,
       source: counted?.source ?? '',
       link: counted?.link ?? '',

@@ -1,10 +1,11 @@
 /** Grades honest and hand-edited solutions to `examples/puzzle.json`, as homework and as links. */
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import puzzle from '../../../examples/puzzle.json';
 import type { Command } from '../../engine/protocol';
 import { readLesson } from '../../lessons/readLesson';
 import { getUserCommands } from '../../lessons/submission';
 import { encodeShareLink } from '../../scenario/links/shareLink';
+import { CURRENT_REVISION } from '../../scenario/versions/formerReleases';
 import { createSession } from '../../session/createSession';
 import { playMoves } from '../../session/testing/playMoves';
 import { startGradingAnswers } from '../tasks/grading';
@@ -25,17 +26,35 @@ const insertFirst = (action: object): readonly object[] => [
   ...SOLUTION.map((one) => ({ ...one, after: one.after! + 1 })),
 ];
 
-async function gradeHomework(commands: readonly Command[]) {
+async function gradeStudent(
+  commands: readonly Command[],
+  graded = lesson,
+  revision = CURRENT_REVISION,
+) {
   const answers = [{ questionId, instanceHash, commands }];
-  const content = toSubmissionUrl({ v: 1, lesson: puzzle.title, studentId: '7', answers });
+  const content = toSubmissionUrl({
+    v: 1,
+    lesson: puzzle.title,
+    studentId: '7',
+    answers,
+    revision,
+  });
   const file = { path: 'answer.txt', content: new TextEncoder().encode(content) };
-  return (await gradeAtOnce(lesson, [file])).students[0]!.scores[0]!;
+  return (await gradeAtOnce(graded, [file])).students[0]!;
 }
 
-function gradeLink(commands: readonly Command[]) {
+const gradeHomework = async (commands: readonly Command[]) =>
+  (await gradeStudent(commands)).scores[0]!;
+
+function gradeLink(
+  commands: readonly Command[],
+  graded = lesson,
+  release: object = { revision: CURRENT_REVISION },
+) {
+  const answer = { task: questionId, lesson: puzzle.title, ...release };
   const edited = { ...scenario, commands: [...scenario.commands!, ...commands] };
-  const link = unwrap(encodeShareLink({ ...run.toLink(), scenario: edited }));
-  const job = startGradingAnswers(lesson, link);
+  const link = unwrap(encodeShareLink({ ...run.toLink(), scenario: edited, answer }));
+  const job = startGradingAnswers(graded, link);
   while (!job.advance());
   return job.answers[0]!;
 }
@@ -83,4 +102,42 @@ it.each<[string, readonly object[], string]>([
   const why = expect.stringContaining(reason) as string;
   expect(await gradeHomework(commands)).toEqual({ points: 0, reason: why });
   expect(gradeLink(commands)).toMatchObject({ solved: false, why });
+});
+
+describe('a solution with a move that the puzzle does not list', () => {
+  const commands = insertFirst({ do: 'clock', node: 'n3', ppm: 200 }) as readonly Command[];
+  const load = async (forbidsOthers: boolean | undefined) => {
+    const [scene] = puzzle.scenes;
+    const scenes = [{ ...scene, task: { ...scene!.task, forbidsOthers } }];
+    return unwrap(await readLesson(JSON.parse(JSON.stringify({ ...puzzle, scenes }))));
+  };
+
+  it.each([
+    [undefined, 0],
+    [true, 0],
+    [false, 3],
+  ])('with forbidsOthers %s earns %i points', async (forbidsOthers, total) => {
+    const graded = await load(forbidsOthers);
+    expect(await gradeStudent(commands, graded)).toMatchObject({ total, flags: [] });
+    expect(gradeLink(commands, graded).solved).toBe(total > 0);
+  });
+
+  it('keeps its points from version 0.6, and is flagged', async () => {
+    const graded = await load(undefined);
+    const message = expect.stringMatching(
+      /Move 1 \(clock\) is forbidden.*keeps its points/,
+    ) as string;
+    expect(await gradeStudent(commands, graded, 5)).toMatchObject({
+      total: 3,
+      flags: [{ kind: 'pointsKept', message }],
+    });
+    expect(gradeLink(commands, graded, {})).toMatchObject({ solved: true, why: message });
+    expect(await gradeStudent(SOLUTION, graded, 5)).toMatchObject({ total: 3, flags: [] });
+  });
+
+  it('earns nothing from version 0.6 if the puzzle already forbade it', async () => {
+    const graded = await load(true);
+    expect((await gradeStudent(commands, graded, 5)).total).toBe(0);
+    expect(gradeLink(commands, graded, {}).solved).toBe(false);
+  });
 });

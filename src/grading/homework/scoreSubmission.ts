@@ -1,10 +1,17 @@
 /** Scores a submission against one student's instance. Answers are recomputed and tasks are replayed. */
 import type { Command } from '../../engine/protocol';
 import { validateScenario } from '../../scenario/validation/validateScenario';
-import { listReleasesSince, withFormerAlgorithm } from '../../scenario/versions/formerReleases';
+import {
+  CURRENT_REVISION,
+  listReleasesSince,
+  REVISION_OF_0_6,
+  withFormerAlgorithm,
+} from '../../scenario/versions/formerReleases';
+import { withFormerEnd } from '../../lessons/sceneSteps';
 import { isRunOfLessonScene } from '../../lessons/isRunOfLessonScene';
 import { MAX_EVENTS_PER_ANSWER } from '../../lessons/limits';
 import { computeCorrectResponse } from '../../lessons/questions/computeCorrectResponse';
+import { describeKeptPuzzle, toFormerPuzzle } from '../tasks/formerPuzzles';
 import type { IncrementalWork } from '../tasks/taskAnswerReplayer';
 import { TaskReplayer } from '../tasks/taskAnswerReplayer';
 import type { LessonTask, QuestionResponse } from '../../lessons/types';
@@ -78,7 +85,8 @@ export function* scoreSubmission(
   instance: StudentInstance,
 ): IncrementalWork<Score[]> {
   const scores: Score[] = [];
-  const releases = listReleasesSince(submission.revision);
+  const { revision: own = CURRENT_REVISION } = submission;
+  const releases = listReleasesSince(own);
   for (const scene of instance) {
     const answer = findAnswer(submission, scene);
     const isOtherInstance = answer !== undefined && answer.instanceHash !== scene.instanceHash;
@@ -98,16 +106,31 @@ export function* scoreSubmission(
     const former = isOtherInstance
       ? []
       : releases.map(({ revision }) => withFormerAlgorithm(scene, revision));
+    // These are also graded by the rules of version 0.6.
+    const earlier = isOtherInstance || own > REVISION_OF_0_6 ? [] : [scene, ...former];
     if (ask) {
       const error = explainError(scene, response, isOtherInstance);
-      const wasRight = error && response && former.some((one) => wasCorrect(one, response));
-      scores.push(toScore(ask.points ?? 1, wasRight ? undefined : error));
+      const isRightIn = (scenes: StudentInstance): boolean =>
+        response !== undefined && scenes.some((one) => wasCorrect(one, response));
+      const isRight = !error || isRightIn(former);
+      const isKept = !isRight && scene.scene.formerUntil && isRightIn(earlier.map(withFormerEnd));
+      scores.push({
+        ...toScore(ask.points ?? 1, isRight || isKept ? undefined : error),
+        ...(isKept && {
+          keptBecause: `${error} The answer matches the key as it was handed out, and keeps its points.`,
+        }),
+      });
     }
     if (task) {
       let error = yield* replayTask(scene, task, commands);
       for (const one of former)
         if (error && (yield* replayTask(one, task, commands)) === undefined) error = undefined;
-      scores.push(toScore(task.points ?? 1, error));
+      const lenient = toFormerPuzzle(task);
+      let keptBecause: string | undefined;
+      for (const one of earlier)
+        if (error && lenient && (yield* replayTask(one, lenient, commands)) === undefined)
+          [keptBecause, error] = [describeKeptPuzzle(error), undefined];
+      scores.push({ ...toScore(task.points ?? 1, error), ...(keptBecause && { keptBecause }) });
     }
     yield;
   }

@@ -18,6 +18,7 @@ import type { LoadedLesson } from '../../lessons/readLesson';
 import { isRunOfLessonScene } from '../../lessons/isRunOfLessonScene';
 import { readStudentSubmissions } from '../submissions/readSubmissions';
 import type { StudentSubmission } from '../submissions/types';
+import { describeKeptPuzzle, toFormerPuzzle } from './formerPuzzles';
 import { TaskReplayer } from './taskAnswerReplayer';
 import type { IncrementalWork } from './taskAnswerReplayer';
 
@@ -34,7 +35,7 @@ export interface GradingResult {
   readonly atMs: number | null;
   /** Number of user actions taken before the goal was met. */
   readonly acts: number | null;
-  /** The reason the answer was rejected, if there is one other than missing the goal. */
+  /** The reason the answer was rejected, if there is one other than missing the goal. If it is solved, why it would not be today. */
   readonly why?: string;
 }
 
@@ -234,11 +235,23 @@ function* gradeRun(
     if (next.solved) return next;
     verdict ??= next;
     // The answer also counts if it solved the task in the run as the student saw it.
-    for (const { revision, hasOtherMetrics } of listPossibleReleases(made, task.scene.scenario)) {
-      if (!isOtherVersion && !hasOtherMetrics) continue;
-      const former = new TaskReplayer(withFormerAlgorithm(task.scene, revision), task.task);
-      const formerState = yield* former.replay(scenario, eventsMax);
+    const formerRuns = listPossibleReleases(made, task.scene.scenario)
+      .filter(({ hasOtherMetrics }) => isOtherVersion || hasOtherMetrics)
+      .map(({ revision }) => withFormerAlgorithm(task.scene, revision));
+    for (const scene of formerRuns) {
+      const formerState = yield* new TaskReplayer(scene, task.task).replay(scenario, eventsMax);
       if (formerState?.solved === true) return createGradingResult(task, formerState, true);
+    }
+    // Links have a revision since the release that changed the rules of puzzles.
+    const lenient = answer?.revision === undefined && toFormerPuzzle(task.task);
+    if (!lenient || !state?.foul) continue;
+    for (const scene of [task.scene, ...formerRuns]) {
+      const formerState = yield* new TaskReplayer(scene, lenient).replay(scenario, eventsMax);
+      if (formerState?.solved === true)
+        return {
+          ...createGradingResult(task, formerState, true),
+          why: describeKeptPuzzle(state.foul),
+        };
     }
   }
   if (verdict !== null) return verdict;

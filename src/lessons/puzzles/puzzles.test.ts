@@ -19,7 +19,6 @@ const task: LessonTask = {
   text: 'Elect two leaders in one term.',
   goal: { when: 'broken', property: 'R1' },
   actions: ['timeout', 'deliver'],
-  forbidsOthers: true,
 };
 const withTask = (changes: object) => ({ task: { ...task, ...changes } });
 const withCommands = (...commands: object[]) => ({ scenario: { ...scenario, commands } });
@@ -40,25 +39,30 @@ it('a disk wipe breaks correct Raft, but solves only a task that does not forbid
   playMoves(run, 'timeout n2, timeout n3, deliver n2>n1, deliver n1>n2');
   playMove(run, { do: 'wipe', node: 'n1' });
   playMoves(run, 'restart n1, deliver n3>n1, deliver n1>n3');
-  const { forbidsOthers: _, ...lenient } = task;
+  const lenient = { ...task, forbidsOthers: false };
   expect(evaluateLessonTask(run, lenient, from)).toMatchObject({ solved: true, foul: null });
   expect(evaluateLessonTask(run, task, from)).toMatchObject({
     met: true,
     solved: false,
     foul: expect.stringContaining('Move 5 (wipe) is forbidden.'),
   });
-  expect(evaluateLessonTask(run, { ...task, actions: ['crash'] }, from).foul).toBe(
-    'Action 1 (timeout) is forbidden. This task allows only crash.',
-  );
+  expect(
+    evaluateLessonTask(run, { ...task, actions: ['crash'], forbidsOthers: true }, from).foul,
+  ).toBe('Action 1 (timeout) is forbidden. This task allows only crash.');
+  expect(evaluateLessonTask(run, { ...task, actions: ['crash'] }, from).foul).toBeNull();
 });
 
 it.each<[object, RegExp]>([
   [{}, /^$/],
+  [withTask({ forbidsOthers: false }), /^$/],
   [withTask({ goal: { when: 'broken', property: 'P1' } }), /goal\.property: .*no property.*R1/],
   [withTask({ goal: { when: 'rivals', property: 'R1' } }), /does not take a property/],
   [withTask({ goal: { when: 'rivals', forMs: 5 } }), /task\.goal: A puzzle has no clock/],
   [withTask({ goal: { not: { when: 'rivals' } } }), /task\.goal: A puzzle has no clock/],
-  [withTask({ actions: undefined }), /forbidsOthers: .*List them in "actions"/],
+  [
+    withTask({ actions: undefined, forbidsOthers: true }),
+    /forbidsOthers: .*List them in "actions"/,
+  ],
   [withTask({ actions: ['drop'] }), /task\.actions: .*Add the action "deliver"/],
   [withTask({ solvableIn: 6, atMost: 5 }), /solvableIn: .*the limit is 5/],
   [withCommands(), /task\.actions: .*Add \{"atMs": 0, "do": "hold"/],

@@ -302,6 +302,7 @@ export const linkEnvelopeSchema: FieldSchema<
       task: singleLineTextSchema(),
       lesson: singleLineTextSchema(),
       by: optionalKey(singleLineTextSchema()),
+      revision: optionalKey(integerSchema(1, MAX_DOCUMENT_INTEGER)),
     }),
   ),
   beside: optionalKey(

@@ -31,7 +31,9 @@ interface Playable {
 
 /** The revision of work that records none. */
 export const FIRST_REVISION = 1;
-export const CURRENT_REVISION = 5;
+/** Version 0.6 ran every scenario as the next one does, but graded puzzles and some questions differently. */
+export const REVISION_OF_0_6 = 5;
+export const CURRENT_REVISION = 6;
 
 const withDefaults = (algorithm: Algorithm, defaults: ScenarioParams): Algorithm => ({
   ...algorithm,

@@ -7,6 +7,9 @@ export const gradingTexts = {
     'Use the version that your students got. Choosing it again brings back your grading.',
   'grading.otherVersion':
     'Your draft of this material differs from the version that is being graded.',
+  'grading.correctEnds': 'Correct the range',
+  'grading.earlyEnds':
+    'The answer key of {{titles}} is wrong, because the question’s range ends too early. After the correction, the right answer earns the points. Earlier answers that match the old key keep theirs, and are flagged.',
   'grading.useDraft': 'Grade with the draft',
   'grading.needsActivity':
     'To grade these submissions, choose the material or open the file that you handed out.',
@@ -102,6 +105,7 @@ export const gradingTexts = {
   'grading.flag.matchingAnswers': 'Answers fit another student',
   'grading.flag.unknownId': 'Unknown ID or sender',
   'grading.flag.lessonChanged': 'Different homework version',
+  'grading.flag.pointsKept': 'Points kept from an earlier version',
   'grading.flag.equalProgram': 'Equal program',
   'grading.flag.nameMismatch': 'Check the sender',
   'grading.flag.loadError': 'Program does not load',

@@ -6,7 +6,11 @@ import { useTranslation } from 'react-i18next';
 import type { LessonTask } from '../../../../lessons';
 import { MAX_MORE_HINTS } from '../../../../lessons/limits';
 import type { TaskActionKind } from '../../../../lessons/taskActionKinds';
-import { isPuzzle, TASK_ACTION_KINDS } from '../../../../lessons/taskActionKinds';
+import {
+  getAllowedActions,
+  isPuzzle,
+  TASK_ACTION_KINDS,
+} from '../../../../lessons/taskActionKinds';
 import { evaluateGoal } from '../../../../session/goals/goalEvaluation';
 import { Button } from '../../../components/Button';
 import { Checkbox } from '../../../components/forms/Checkbox';
@@ -107,10 +111,13 @@ export function LessonTaskForm({ scene, task, preview }: Props): ReactNode {
         {actions.length > 0 && (
           <Checkbox
             label={t('writing.forbidsOthers')}
-            checked={task.forbidsOthers === true}
+            checked={getAllowedActions({ task }) !== null}
             onChange={(isOn) => {
               const { forbidsOthers: _, ...rest } = task;
-              updateDraftScene(scene, { task: isOn ? { ...rest, forbidsOthers: true } : rest });
+              const isDefault = isOn === isPuzzle({ task });
+              updateDraftScene(scene, {
+                task: isDefault ? rest : { ...rest, forbidsOthers: isOn },
+              });
             }}
           />
         )}

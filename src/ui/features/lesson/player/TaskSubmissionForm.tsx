@@ -11,6 +11,7 @@ import { copyFieldToClipboard } from '../../../lib/clipboard';
 import { getShareUrl } from '../../../lib/shareUrl';
 import { useAsyncValue } from '../../../lib/useAsyncValue';
 import { loadLinkCodec } from '../../../state/persistence/openRuns';
+import { CURRENT_REVISION } from '../../../../scenario/versions/formerReleases';
 import { Button } from '../../../components/Button';
 import { TextField } from '../../../components/forms/TextField';
 import type { CopyFieldElement } from '../../../components/forms/CopyField';
@@ -62,7 +63,7 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
     const { scenario, ...content } = app.runAccess.content();
     const { view: _, ...run } = scenario;
     const by = name.trim();
-    const answer = { task, lesson, ...(by !== '' && { by }) };
+    const answer = { task, lesson, ...(by !== '' && { by }), revision: CURRENT_REVISION };
     const link = encode?.({ ...content, scenario: run, answer });
     if (link === undefined || field.current === null) return;
     if (link.ok) {

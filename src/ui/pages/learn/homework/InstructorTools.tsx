@@ -1,9 +1,10 @@
 /** Lets the author of the open homework print, export and grade it. Students are not offered this. */
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Lesson } from '../../../../lessons';
+import type { Lesson, LoadedLesson } from '../../../../lessons';
+import { listEarlyEnds } from '../../../../lessons/earlyEnds';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import {
   getHomeworkIdentity,
@@ -33,7 +34,26 @@ export function InstructorTools({ activeLesson, asksForId }: Props): ReactNode {
     <div className="row instructor-tools" role="group" aria-label={t('instructor.title')}>
       <p>{t('instructor.own')}</p>
       <HomeworkActions isCompact load={async () => template} reason={null} />
+      <EarlyEndNote loaded={template} />
     </div>
+  );
+}
+
+function EarlyEndNote({ loaded }: { readonly loaded: LoadedLesson }): ReactNode {
+  const { t } = useTranslation();
+  const titles = useMemo(
+    () =>
+      listEarlyEnds(loaded)
+        .map((title) => `“${title}”`)
+        .join(', '),
+    [loaded],
+  );
+  return (
+    titles && (
+      <p role="alert" className="strong">
+        {t('instructor.earlyEnds', { titles })}
+      </p>
+    )
   );
 }
 

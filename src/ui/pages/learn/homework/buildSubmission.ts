@@ -1,8 +1,10 @@
 /** Turns the student's saved work into a submission. */
 import type { LoadedLesson, LoadedLessonScene } from '../../../../lessons';
 import { hashOptions } from '../../../../grading/homework/followChoice';
+import { findCorrectedEnd } from '../../../../lessons/earlyEnds';
 import type { HomeworkSubmission } from '../../../../lessons/submission';
 import { formatSubmissionFile, getSubmissionFileName } from '../../../../lessons/submission';
+import { REVISION_OF_0_6 } from '../../../../scenario/versions/formerReleases';
 import { downloadText } from '../../../lib/download';
 import {
   findSavedWork,
@@ -42,7 +44,11 @@ export function buildSubmission({ lesson, scenes }: LoadedLesson): HomeworkSubmi
     ...(name && { name }),
     ...(createdAtMs > 0 && { createdAtMs }),
     answers,
-    revision: findOldestRevision(scenes),
+    // Homework that still has an early end is graded as in the release that wrote it.
+    revision: Math.min(
+      findOldestRevision(scenes),
+      scenes.some(findCorrectedEnd) ? REVISION_OF_0_6 : Infinity,
+    ),
   };
 }
 

@@ -18,6 +18,7 @@ import { gradingRequestStore } from '../../../state/actions/openGradingPage';
 import { useKeepFocusInside } from '../../../lib/useKeepFocusInside';
 import { useApp } from '../../../state/context/appContext';
 import { ActivityPicker } from './ActivityPicker';
+import { EarlyEndWarning } from './EarlyEndWarning';
 import { IndexHeading } from '../../../features/syllabus/IndexHeading';
 import { RosterField, SubmissionsField, addSubmissions } from './GradingInputs';
 import { GradingResults } from './GradingResults';
@@ -77,6 +78,7 @@ export function GradingPage(): ReactNode {
         {activity?.kind !== 'lesson' && <RosterField />}
       </div>
       {activity && <OtherVersionWarning activity={activity} />}
+      {activity?.kind === 'homework' && <EarlyEndWarning loaded={activity.loaded} />}
       {error !== '' && (
         <p role="alert" className="callout">
           {error}

@@ -3,15 +3,20 @@ import type { ReactNode } from 'react';
 import { useCallback } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { Activity } from '../../../../assignments/activity';
-import { getActivityDocument, getActivityId } from '../../../../assignments/activity';
+import { getActivityId } from '../../../../assignments/activity';
+import type { LoadedLesson } from '../../../../lessons';
+import { correctEarlyEnds } from '../../../../lessons/earlyEnds';
 import { Button } from '../../../components/Button';
+import { requireValue } from '../../../lib/labels/formatProblems';
 import { useAsyncValue } from '../../../lib/useAsyncValue';
 import { listActivityChoices } from './activityChoices';
 import { chooseActivity } from './gradingStore';
 
-/** A draft also has the recorded variants of its earlier versions, which say nothing about this one. */
-const toText = (activity: Activity): string =>
-  JSON.stringify({ ...getActivityDocument(activity), variants: undefined });
+/** A draft also has the recorded variants of its earlier versions, which say nothing about this one. Early ends have their own warning. */
+async function toText({ loaded }: { readonly loaded: LoadedLesson }): Promise<string> {
+  const { lesson } = requireValue(await correctEarlyEnds(loaded));
+  return JSON.stringify({ ...lesson, variants: undefined });
+}
 
 /** Returns the latest draft of this activity, if it differs. An unfinished draft cannot be graded, so it does not count. */
 async function findOtherVersion(activity: Activity): Promise<Activity | null> {
@@ -19,8 +24,10 @@ async function findOtherVersion(activity: Activity): Promise<Activity | null> {
   const own = listActivityChoices(true).filter(({ group }) => group === 'own');
   const drafts = (await Promise.allSettled(own.map(({ load }) => load())))
     .flatMap((one) => (one.status === 'fulfilled' ? one.value : []))
+    .filter((draft) => 'loaded' in draft)
     .filter((draft) => getActivityId(draft) === getActivityId(activity));
-  return drafts.some((draft) => toText(draft) === toText(activity)) ? null : (drafts[0] ?? null);
+  const texts = await Promise.all(drafts.map(toText));
+  return texts.includes(await toText(activity)) ? null : (drafts[0] ?? null);
 }
 
 export function OtherVersionWarning({ activity }: { readonly activity: Activity }): ReactNode {
