@@ -88,11 +88,13 @@ function drawCluster(
   };
 }
 
+/** Among held messages, much can happen at time 0. */
+export const isRunStart = ({ commands }: Session, { event, us }: Playhead): boolean =>
+  us === 0 && (event === 0 || !commands.some((one) => one.us === 0 && one.command.do === 'hold'));
+
 /** The run must be computed to the scene's end. `from` is where the scene opens. */
 export function drawExamFigures(run: Session, from: Playhead): readonly ExamFigure[] {
-  // Among held messages, much can happen at time 0.
-  const isHeld = run.commands.some(({ command, us }) => us === 0 && command.do === 'hold');
-  const isAtStart = from.us === 0 && (!isHeld || from.event === 0);
+  const isAtStart = isRunStart(run, from);
   // Faults at time 0 are givens. Beliefs and logs at time 0 can already reveal the outcome.
   const faultsEvent = isAtStart ? run.trace.countAt(0) : from.event;
   const [faulty, sides] = readAtEvent(

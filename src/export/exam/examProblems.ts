@@ -22,7 +22,7 @@ import { createSession } from '../../session/createSession';
 import { getClockUs } from '../../session/clockTime';
 import { formatBugLabel } from '../bugLabel';
 import { createExportTextFormatter } from '../exportTextFormatter';
-import { drawExamFigures } from './examFigures';
+import { drawExamFigures, isRunStart } from './examFigures';
 import type { ExamAnswer, ExamPart, ExamProblem, ExamResult, RuleCard } from './examTypes';
 
 const EVENTS_PER_SEARCH_STEP = 50;
@@ -220,7 +220,7 @@ export async function buildExamProblems(
               parts: listScenesOfRun(scenes, one.scene),
             }),
             formatBugLabel(run),
-            from.us > 0
+            !isRunStart(run, from)
               ? `The figure shows the state at ${createExportTextFormatter(run).instant(getClockUs(run, from))}, where this question begins.`
               : '',
           ].filter(Boolean);
