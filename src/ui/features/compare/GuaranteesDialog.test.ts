@@ -16,7 +16,7 @@ registerUiTranslations(compareTexts);
 it.each([
   ['bully', 'crash and restart', /^For a while there are two active leaders\.$/],
   ['successor-watch', 'crash and restart', /two active leaders\. Violated: “At most one/],
-  ['raft', 'symmetric partition', /stale leader, which cannot act\.$/],
+  ['raft', 'symmetric partition', /stale leader, which cannot commit\.$/],
 ])('describes %s under %s', async (algorithm, fault, text) => {
   const loaded = await loadAlgorithmWithProperties(algorithm);
   const run = createSession({ v: 2, algorithm, nodes: 5 }, loaded!);

@@ -54,7 +54,7 @@ it('groups the five by their status, and says the same after computing ahead', a
   expect(clusters.map(({ line }) => line).slice(2)).toEqual([
     'n4 and n5 can both act',
     'n3 leads, n5 stepped down',
-    'n5 is stale and cannot act',
+    'n5 is a stale leader',
   ]);
   expect(columns[1]?.cells.map(({ isAlarming }) => isAlarming)).toEqual([
     true,
