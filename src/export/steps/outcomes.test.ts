@@ -44,7 +44,11 @@ describe('a chapter ends with its outcome', () => {
       /^n\d leads\. n\d still believes it is the leader\. .* commit nothing/,
     ],
     ['raft', crash(['leader', 'n1', 'n2', 'n3']), /^No leader\. .* A majority is 3/],
-    ['paxos', crash('leader'), /^No leader\. .* the choice is final.* Multi-Paxos/],
+    [
+      'paxos',
+      crash('leader'),
+      /^No leader: the nodes follow n5, which has crashed\. .* the choice is final.* Multi-Paxos/,
+    ],
     ['ring', crash('n5'), /^No leader\. The ring is broken at n5/],
     ['ring', cutOff(['n4', 'n5']), /^No working leader\. .* The partition breaks the ring/],
     ['franklin', cutOff(['n4', 'n5']), /^No working leader\. .* elects only once\.$/],

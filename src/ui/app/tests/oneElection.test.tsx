@@ -80,7 +80,7 @@ async function checkDemo(document: object): Promise<readonly string[]> {
   const run = await openScenarioDocument(document);
   const { stops } = listStops(run);
   const outcomes = stops.filter(({ kinds }) => kinds.includes('outcome'));
-  const source = createPanelSource(run, { messages: 'focus', positions: {} });
+  const source = createPanelSource(run, { positions: {} });
   const end = { ...document, untilMs: Math.ceil(run.frontier.us / 1000) };
   const { stdout } = await runCli(['events', 'a.json', '--format', 'steps'], { 'a.json': end });
   const lines = [...stdout.matchAll(/^ *Outcome {2}(.*)$/gm)].map(([, text]) => text!);
