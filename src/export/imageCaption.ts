@@ -10,6 +10,10 @@ import { isNotableEvent } from '../narration/key-events/notableEvents';
 import { describeOutcome, formatOutcomeText } from '../narration/outcomes/describeOutcome';
 import { findOutcomeAt } from '../narration/outcomes/findOutcomes';
 import type { ListOptions } from '../narration/outcomes/listedSteps';
+import { canSeeAs } from '../drawing/node-view/canSeeAs';
+import { summarizeKnowledge } from '../drawing/node-view/describeKnowledge';
+import { readNodeKnowledge } from '../drawing/node-view/nodeKnowledge';
+import type { NodeId } from '../engine/protocol';
 import { estimateTextWidth } from '../drawing/fontMetrics';
 import type { RunView } from '../session/types';
 import { getClockUs } from '../session/clockTime';
@@ -37,15 +41,20 @@ export function buildImageCaption(
   run: RunView,
   { say, instant }: ExportTextFormatter,
   pace: number | 'auto' | null,
-  options?: ListOptions,
+  options: ListOptions & { readonly seenBy?: NodeId | undefined } = {},
 ): ImageCaption {
   const comment = pace === null ? getCurrentComment(run) : null;
   if (comment !== null) return { when: '', text: comment.text };
+  const { seenBy } = options;
+  if (canSeeAs(run, seenBy)) {
+    const knowledge = readNodeKnowledge(run, seenBy, String);
+    return { when: '', text: summarizeKnowledge(knowledge, pace !== null) };
+  }
   const round = hasRounds(run)
     ? getRoundCaption(run, say, pace !== null, MAX_CAPTION_LENGTH)
     : null;
   if (round !== null) return { when: '', text: round };
-  const outcome = pace === null && !options?.hidesOutcomes && findOutcomeAt(run);
+  const outcome = pace === null && !options.hidesOutcomes && findOutcomeAt(run);
   if (outcome)
     return {
       when: '',

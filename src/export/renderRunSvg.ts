@@ -70,6 +70,7 @@ function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
         formatter,
         buildImageCaption(run, formatter, null, {
           everyEvent: options.stage?.resting?.of === 'event',
+          seenBy: options.stage?.seenBy,
         }),
         stage,
         wide ? height : null,

@@ -50,8 +50,9 @@ export const describeKnowledge = ({ self, peers }: NodeKnowledge): readonly stri
 ];
 
 /** A caption: whom the node follows, and how long that leader has been silent. */
-export function summarizeKnowledge({ self, peers }: NodeKnowledge): string {
-  const leader = peers.find(({ id }) => id === self.belief);
+export function summarizeKnowledge({ self, peers }: NodeKnowledge, isPlaying = false): string {
+  // A sentence that keeps changing cannot be read, so playback leaves the leader's silence to the picture.
+  const leader = isPlaying ? undefined : peers.find(({ id }) => id === self.belief);
   const news =
     leader &&
     (leader.silence === null

@@ -1,6 +1,8 @@
 /** Turns the stops of a run into a storyboard for each chapter. */
 import { hasOwnSteps } from '../../comments/iterateStops';
 import type { ListedStop } from '../../comments/stopTypes';
+import { canSeeAs } from '../../drawing/node-view/canSeeAs';
+import { formatNodeNames } from '../../lib/nodeNames';
 import { groupBy } from '../../lib/collections/groupBy';
 import { describeOutcome } from '../../narration/outcomes/describeOutcome';
 import { getRunHistory } from '../../narration/runHistoryIndex';
@@ -203,6 +205,10 @@ export function listChapters(
   return chapters;
 }
 
+/** Under one node's view, says that the texts know more than the pictures. Otherwise it is empty. */
+export const markTruth = ({ run, stage: { seenBy }, formatter }: PanelSource): string =>
+  canSeeAs(run, seenBy) ? formatter.t('storyboard.truth', { node: formatNodeNames(seenBy) }) : '';
+
 /** Returns nothing for a chapter without steps, such as a start with a given leader. Moves the playhead. */
 export function planStoryboards(
   source: PanelSource,
@@ -214,6 +220,6 @@ export function planStoryboards(
   const name = run.scenario.program ? '' : formatAlgorithmName(run.scenario, run.algorithm);
   return plan(source, chapter).map((one) => ({
     ...one,
-    detail: [name, one.detail].filter(Boolean).join(' · '),
+    detail: [name, one.detail, markTruth(source)].filter(Boolean).join(' · '),
   }));
 }

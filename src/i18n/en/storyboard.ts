@@ -2,6 +2,7 @@
 export const storyboardTexts = {
   'storyboard.legend': 'Legend: {{entries}}.',
   'storyboard.cluster': 'The cluster: {{nodes}}.',
+  'storyboard.truth': 'The texts tell the truth, which {{node}} cannot see',
   'storyboard.empty': 'Nothing happens after the start',
   'storyboard.cut': 'Later storyboards are left out, because an image holds at most {{most}}.',
   'storyboard.rounds': 'Round by round',

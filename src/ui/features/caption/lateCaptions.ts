@@ -17,11 +17,8 @@ export function readLateCaption(
   const { session, stores } = app;
   const { playing } = stores.player.getState();
   const seenBy = getSeenBy(app);
-  if (seenBy !== undefined) {
-    const knowledge = readNodeKnowledge(session, seenBy, String);
-    // A sentence that keeps changing cannot be read, so playback leaves the leader's silence to the picture.
-    return summarizeKnowledge(playing ? { ...knowledge, peers: [] } : knowledge);
-  }
+  if (seenBy !== undefined)
+    return summarizeKnowledge(readNodeKnowledge(session, seenBy, String), playing);
   if (hasRounds(session)) return getRoundCaption(session, say, playing, maxLength);
   return formatOutcomeText(describeOutcome(session, findOutcomeAt(session)!, say), maxLength);
 }

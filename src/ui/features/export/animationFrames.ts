@@ -144,7 +144,9 @@ export async function* renderAnimationFrames(
     const { scene } = renderer;
     if (scene === null) return;
     legend = mergeLegendEntries(legend, buildStageLegend(scene), wallMs);
-    const caption = buildImageCaption(session, speech, heldFrames > 0 ? null : pace);
+    const caption = buildImageCaption(session, speech, heldFrames > 0 ? null : pace, {
+      seenBy: source.stage.seenBy,
+    });
     const painted = { scene, shape: shape.cloneNode(true) };
     const layout = drawStageWithLegendAndCaption(session, speech, caption, painted, height, legend);
     yield renderSvgDocument(

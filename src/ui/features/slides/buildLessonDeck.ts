@@ -110,7 +110,9 @@ function drawScene(
   const pictured = { run, formatter, stage };
   // A caption could answer the question.
   const caption =
-    kind === 'question' ? '' : buildImageCaption(run, formatter, null, SCENE_STEPS).text;
+    kind === 'question'
+      ? ''
+      : buildImageCaption(run, formatter, null, { ...SCENE_STEPS, seenBy }).text;
   const alt =
     `${i18next.t('slides.cluster', { nodes: run.world.ids.join(', ') })} ${caption}`.trim();
   if (isRulesSlide(scene))

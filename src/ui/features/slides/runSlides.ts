@@ -5,6 +5,7 @@ import type { Stop } from '../../../comments/stopTypes';
 import { PICTURE_FRAMES, toParagraphs } from '../../../export/slides/slideLayouts';
 import { drawPanelPictures, drawStoryboardPictures } from '../../../export/slides/slidePictures';
 import type { DeckSlide } from '../../../export/slides/slideTypes';
+import { markTruth } from '../../../export/storyboard/planStoryboards';
 import {
   chooseSubject,
   describePanelStep,
@@ -91,7 +92,7 @@ export function buildStopSlide({ source, hasDiagram }: RunSlideContext, stop: St
     title: stop.title ?? title,
     body: toParagraphs(stop.say ?? text),
     pictures: drawPanelPictures(source, panel, PICTURE_FRAMES.above, steps),
-    footer: '',
+    footer: markTruth(source),
     ...linkTo(run, position),
     notes: '',
   };

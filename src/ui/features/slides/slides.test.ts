@@ -8,6 +8,7 @@ import { DomUtils, parseDocument } from 'htmlparser2';
 import { beforeAll, describe, expect, it } from 'vitest';
 import { listStops } from '../../../comments/listStops';
 import { createExportTextFormatter } from '../../../export/exportTextFormatter';
+import { renderRunSvg } from '../../../export/renderRunSvg';
 import { writePowerPointFile } from '../../../export/slides/powerPointFile';
 import { PICTURE_FRAMES, placeTexts, toParagraphs } from '../../../export/slides/slideLayouts';
 import type { Deck, Paragraph } from '../../../export/slides/slideTypes';
@@ -145,6 +146,25 @@ describe('the slides of a run', () => {
     const source = { scenario: run.toScenario(), algorithm, stage, playhead };
     const { slides, atPlayhead } = await buildRunDeck(source, 'steps', OPTIONS);
     expect(slides[atPlayhead!]!.title).toContain('n2 votes for n1');
+  });
+
+  it('marks its texts as the truth if the pictures show one node’s view, unlike an image', async () => {
+    const algorithm = (await loadAlgorithmWithProperties('bully'))!;
+    const stage = { messages: 'focus', positions: {}, seenBy: '7' } as const;
+    for (const selection of ['steps', 'storyboards'] as const) {
+      const { slides } = await buildRunDeck(
+        { scenario: DEMO, algorithm, stage },
+        selection,
+        OPTIONS,
+      );
+      for (const { body, footer } of slides.slice(1))
+        expect(JSON.stringify([body, footer])).toContain('the truth, which node 7 cannot see');
+    }
+    const run = createSession(DEMO, algorithm);
+    run.seekUs(500_000);
+    const options = { subject: 'stage', look: 'paper', transparent: false, wide: false } as const;
+    expect(renderRunSvg(run, options)).toContain('crashes');
+    expect(renderRunSvg(run, { ...options, stage })).not.toContain('crashes');
   });
 
   it('has the start, each storyboard and each comment, whose text stays text, and warns of a lost comment', async () => {
