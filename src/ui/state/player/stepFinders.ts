@@ -1,6 +1,7 @@
 /** Finds where a step forward or back leads: to a listed step, or to an outcome. */
 import type { Micros } from '../../../engine/protocol';
 import { findFirst } from '../../../lib/collections/findFirst';
+import { comparePositions } from '../../../measure/positions';
 import { iterateOutcomes } from '../../../narration/outcomes/findOutcomes';
 import type { ListOptions } from '../../../narration/outcomes/listedSteps';
 import { iterateListedSteps } from '../../../narration/outcomes/listedSteps';
@@ -21,9 +22,6 @@ export const toPosition = ({ trace }: RunView, event: number): Playhead => ({
   event,
   us: event === 0 ? 0 : trace.timeUs(event - 1),
 });
-
-export const comparePositions = (a: Playhead, b: Playhead): number =>
-  a.us - b.us || a.event - b.event;
 
 /** The finder returns null if no step has been simulated yet. It then does not read the same events again. */
 export function createStepFinder(run: RunView, options: ListOptions): () => Playhead | null {

@@ -14,7 +14,8 @@ import {
   openScenarioDocument,
 } from '../../../session/testing/runScenarioDocument';
 import type { Session } from '../../../session/types';
-import { comparePositions, toPosition } from '../player/stepFinders';
+import { comparePositions } from '../../../measure/positions';
+import { toPosition } from '../player/stepFinders';
 import { playOnFakeClock } from '../testing/playOnFakeClock';
 
 const PRESSES = 30;
