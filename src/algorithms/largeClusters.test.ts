@@ -77,7 +77,7 @@ describe.each(variants)('$name', ({ algorithm, variant }) => {
     }
   }
 
-  const options = { tags: ['full'], timeout: 120_000 };
+  const options = { tags: ['full'] };
   it('elects a leader with random delays', options, () => expectLeader({}));
   it('elects a leader with equal delays', options, () =>
     expectLeader({ network: { delayMs: 10 } }),

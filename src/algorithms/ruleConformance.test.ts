@@ -102,7 +102,7 @@ describe.each(allAlgorithmVariants.map((variant) => [variant.name, variant] as c
       for (const id of applied)
         expect(written, `rule ${id} is applied but not documented`).toContain(id);
       for (const id of written) expect([...applied], `rule ${id} is never applied`).toContain(id);
-    }, 60_000);
+    });
 
     it('has conditions for every rule, which all hold exactly when the rule is applied', () => {
       // Include the rules of every variant that defines its own.
@@ -124,6 +124,6 @@ describe.each(allAlgorithmVariants.map((variant) => [variant.name, variant] as c
       // Conditions that are always true explain nothing, so require that many rules also had a false
       // condition at some point.
       expect(tally.failed.size).toBeGreaterThan(tally.held.size / 3);
-    }, 60_000);
+    });
   },
 );

@@ -17,4 +17,4 @@ it('gives each of 120 students the expected total and flags', async () => {
   }));
   expect(actual).toEqual(expected);
   expect(grades).toMatchObject({ unassigned: [], warnings: [], maxTotal: 6 });
-}, 60_000);
+});

@@ -157,7 +157,7 @@ it.each([
 
 // Version 0.2.0 produced this fixture, for the students 1, 2, 3 and so on. Never update it.
 describe('homework that was handed out with the first release', () => {
-  const FULL = { tags: ['full'], timeout: 120_000 };
+  const FULL = { tags: ['full'] };
 
   const drawHashes = (scene: LoadedLessonScene, count: number): readonly string[] =>
     Array.from({ length: count }, (_, at) => {

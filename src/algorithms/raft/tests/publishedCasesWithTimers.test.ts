@@ -147,7 +147,7 @@ describe('C-E24 randomized Figure 8', () => {
     expect(Math.max(...run.kernel.view.ids.map((id) => run.state(id).commitIndex))).toBeGreaterThan(
       20,
     );
-  }, 30_000);
+  });
 });
 
 describe('C-E25 a non-invariant: a vote does not constrain what the voter commits later', () => {

@@ -248,7 +248,7 @@ describe('a new connection', () => {
     const parts = { fle: layerWithoutResend as ProtocolLayer };
     const without = { ...algorithm, kinds: { replica: { parts, order: ['fle'] } } };
     expect(countWinsByOthers(without)).toBe(95);
-  }, 60_000);
+  });
 });
 
 describe('slow links', () => {

@@ -146,7 +146,7 @@ function count(run: Session, spec: AnswerSpec, from: Playhead, to: Playhead): un
 
 it.each(Object.keys(DEMOS))(
   'has the key that the question asks for, at every step of %s',
-  { tags: ['full'], timeout: 120_000 },
+  { tags: ['full'] },
   async (name) => {
     const { run, outlines, draft } = await turnIntoLesson(DEMOS[name]!);
     let counted = 0;
