@@ -1,3 +1,4 @@
+/** Tests how the test commands count their results. */
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { runStages } from './lib/testStages.mjs';
 

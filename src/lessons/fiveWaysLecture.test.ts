@@ -1,6 +1,5 @@
 /** Checks both editions of "Five ways to elect a leader". */
 import { expect, it } from 'vitest';
-import { glossaryTexts } from '../i18n/en/glossary';
 import { countWords } from '../lib/wordLimit';
 import { buildRunSummary } from '../session/runSummary';
 import { runScenarioDocument } from '../session/testing/runScenarioDocument';
@@ -106,5 +105,4 @@ it('defines safety so that Raft has it, although a replaced leader still charges
     expect(shown, lesson.title).not.toMatch(/leader (acts )?at a time|for a moment|must never act/);
     expect(shown, lesson.title).toMatch(/replaced leader (may still|needs fencing)/);
   }
-  expect(glossaryTexts['term.staleLeader.text']).toContain('fencing');
 });

@@ -1,5 +1,4 @@
 /** The result of `run`: the summary of a run and, under textbook timing, the exercise's answer. */
-import { formatFullList } from '../../lib/formatNameList';
 import { replayScenario } from '../../fuzz/search/judgedRun';
 import { RECOVERY_PROPERTY } from '../../fuzz/search/recoveryCheck';
 import type { FoundViolation } from '../../fuzz/search/types';
@@ -11,6 +10,7 @@ import {
   describeElections,
   describeDisagreement,
   differsFromElections,
+  formatWinners,
 } from '../../session/exercises/describeAnswer';
 import {
   describeServerLogs,
@@ -97,7 +97,7 @@ export function formatAnswerLines(
     ...(answer.consensus ? [['Chosen value', answer.consensus.value ?? 'None']] : []),
     [
       labelWinners([answer]),
-      [formatWinner(answer, 'None'), noWinnerReason].filter(Boolean).join('. '),
+      [formatWinners(answer) ?? 'None', noWinnerReason].filter(Boolean).join('. '),
     ],
     ...remarks.filter(Boolean).map((text) => ['', text]),
     ...answer.votes.map(({ candidate, voters }) => [
@@ -153,7 +153,7 @@ export function formatComparedAnswers(
       ['', ...clusters.map(({ label }) => label)],
       [
         labelWinners(clusters.map(({ answer }) => answer)),
-        ...clusters.map(({ answer }) => formatWinner(answer, 'none')),
+        ...clusters.map(({ answer }) => formatWinners(answer) ?? 'none'),
       ],
       ...(clusters.every(({ answer }) => answer.isOnlyAboutLog)
         ? []
@@ -168,9 +168,6 @@ export function formatComparedAnswers(
     ...(notes.length === 0 ? [] : ['', ...notes]),
   ];
 }
-
-const formatWinner = ({ result, winner }: ExerciseAnswer, none: string): string =>
-  result.kind === 'splitBrain' ? formatFullList(result.leaders) : (winner ?? none);
 
 function labelWinners(answers: readonly ExerciseAnswer[]): string {
   if (answers.some(({ result }) => result.kind === 'splitBrain')) return 'Leaders at the end';

@@ -61,6 +61,10 @@ export function formatLeaderCount({ result }: Pick<ExerciseAnswer, 'result'>): s
   return `${result.leaders.length === 2 ? 'two' : result.leaders.length} leaders`;
 }
 
+/** Names the winner, or all leaders of a split brain. */
+export const formatWinners = ({ result, winner }: ExerciseAnswer): string | null =>
+  result.kind === 'splitBrain' ? formatNameList(result.leaders) : winner;
+
 /** Says who has to adopt the winner's value, or returns ''. Without a winner, the reason says so. */
 export function describeAdoptedWinner(
   run: Pick<RunView, 'scenario'>,
@@ -81,7 +85,7 @@ export function formatOutcome(answer: ExerciseAnswer): string {
   if (chosen !== answer.winner) return `Chosen value: ${chosen}`;
   const { result } = answer;
   if (result.kind === 'splitBrain')
-    return `${result.leaders.length === 2 ? 'Two' : result.leaders.length} leaders: ${formatNameList(result.leaders)}`;
+    return `${result.leaders.length === 2 ? 'Two' : result.leaders.length} leaders: ${formatWinners(answer)}`;
   const differs = differsFromElections(answer);
   if (answer.winner === null) return differs ? 'No leader at the end' : 'No winner';
   return `${differs ? 'Leader at the end' : 'Winner'}: ${answer.winner}`;

@@ -93,3 +93,7 @@ describe('the glossary', () => {
     }
   });
 });
+
+it('says that a stale leader needs fencing', () => {
+  expect(glossaryTexts['term.staleLeader.text']).toContain('fencing');
+});
