@@ -115,7 +115,9 @@ it('counts rounds if all links are slow, and names a winner that crashes at once
     network: { delayMs: 3 },
     commands,
   });
-  expect(text).toContain('No node is the leader at the end. Server 1 is no longer the leader');
+  expect(text).toContain(
+    'No node is the leader at the end. The live nodes agree on server 1, which has crashed.',
+  );
   expect(text).toContain('and 6 rounds.');
 });
 

@@ -17,6 +17,7 @@ import { formatIds, orderNodes } from '../../scenario/exercise/parseIds';
 import { loadScenarioDocument } from '../../scenario/loadScenario';
 import { findScenarioLibraryEntry } from '../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../scenario/types';
+import { runScenarioDocument } from '../testing/runScenarioDocument';
 import { computeExerciseAnswer, countUpToPlayhead } from './exerciseAnswer';
 import type { ExerciseAnswer } from './exerciseAnswer';
 import { describeOverwrittenEntries } from '../logs/overwrittenEntries';
@@ -423,3 +424,19 @@ it.each([
   await loadProperties(algorithm.id);
   expect(describeOverwrittenEntries(runToEnd(scenario, algorithm))).toEqual(sentences);
 });
+
+it.each(['raft', 'bully'])(
+  '%s: the nodes agree on a winner that crashes later',
+  async (algorithm) => {
+    const commands = [
+      { atMs: 0, do: 'timeout', node: 'n4' },
+      { atMs: 9, do: 'crash', node: 'n4' },
+    ];
+    const run = await runScenarioDocument({ algorithm, nodes: 4, timing: 'textbook', commands });
+    expect(computeExerciseAnswer(run)).toMatchObject({
+      winner: null,
+      result: { kind: 'leaderDown', leader: 'n4' },
+      noWinnerReason: expect.stringMatching(/^The live nodes agree on \w+ n4, which has crashed\./),
+    });
+  },
+);

@@ -213,9 +213,16 @@ function explainNoWinner(
   if (claimants.length > 1) return `${subject(...claimants)} each claim to be the leader.`;
   if (claimants.length === 1)
     return `${subject(...claimants)} considers itself the leader, but too few nodes both follow it and can reach it.`;
+  const agreement =
+    result.kind === 'leaderDown'
+      ? `The live nodes agree on ${name(result.leader)}, which has crashed.`
+      : '';
   const deposed = run.leadershipPeriods.at(-1);
   if (deposed !== undefined && (deposed.toEvent ?? 0) > Math.max(last.sentBy, last.endedBy))
-    return `${subject(deposed.leader)} is no longer the leader, and no node has started a new election since then.`;
+    return agreement
+      ? `${agreement} No node has started a new election since then.`
+      : `${subject(deposed.leader)} is no longer the leader, and no node has started a new election since then.`;
+  if (needsMajority !== undefined && agreement) return agreement;
   if (needsMajority !== undefined) {
     const n = getCandidateIds(scenario.nodes).length;
     const only = votes.length === 1 ? votes[0] : undefined;
@@ -238,10 +245,6 @@ function explainNoWinner(
   const crashed = findCrashedWinner(run, sends[0]?.sentBy ?? 0, run.trace.length)?.winner ?? null;
   if (crashed !== null)
     return `${subject(crashed)} declares itself the leader and later crashes, and the others still follow it at the end.`;
-  const agreement =
-    result.kind === 'leaderDown'
-      ? `The live nodes agree on ${name(result.leader)}, which has crashed.`
-      : '';
   // If the sender has accepted a leader since, the fate of its message explains nothing.
   const followed = findBelievedLeader(run, last.from, run.trace.length);
   if (followed !== null && followed !== findBelievedLeader(run, last.from, last.sentBy + 1))
