@@ -1,9 +1,10 @@
 /** Says in words what one node's view shows, for screen readers and for exported pictures. */
+import { formatNode } from '../../lib/nodeNames';
 import { formatVoteTally } from '../nodes/formatNodeLabelTexts';
 import type { VoteTallyMark } from '../types';
 import type { NodeKnowledge, OwnState, PeerKnowledge } from './nodeKnowledge';
 
-export const formatKnowledgeTitle = (id: string): string => `What ${id} knows`;
+export const formatKnowledgeTitle = (id: string): string => `What ${formatNode(id)} knows`;
 
 export function getOwnTally({ ring }: OwnState): VoteTallyMark | null {
   if (ring?.kind !== 'voters') return null;
@@ -12,9 +13,10 @@ export function getOwnTally({ ring }: OwnState): VoteTallyMark | null {
 }
 
 function describeBelief({ id, up, belief }: OwnState): string {
-  if (!up) return `${id} is down, and knows nothing.`;
-  if (belief === null) return `${id} follows no leader.`;
-  return `${id} believes that ${belief === id ? 'it' : belief} leads.`;
+  const subject = formatNode(id, 'Node');
+  if (!up) return `${subject} is down, and knows nothing.`;
+  if (belief === null) return `${subject} follows no leader.`;
+  return `${subject} believes that ${belief === id ? 'it' : formatNode(belief)} leads.`;
 }
 
 function describeOwnState(self: OwnState): string {
@@ -56,7 +58,7 @@ export function summarizeKnowledge({ self, peers }: NodeKnowledge, isPlaying = f
   const news =
     leader &&
     (leader.silence === null
-      ? ` It has heard nothing from ${leader.id}.`
-      : ` It last heard from ${leader.id} ${leader.silence} ago.`);
+      ? ` It has heard nothing from ${formatNode(leader.id)}.`
+      : ` The last message from ${formatNode(leader.id)} came ${leader.silence} ago.`);
   return `${formatKnowledgeTitle(self.id)}: ${describeBelief(self)}${news ?? ''}`;
 }

@@ -22,7 +22,7 @@ export const stageTexts = {
   'stage.node.believesNone': 'no known leader',
   'stage.toolbar': 'Actions for {{node}}',
   'stage.seenBy': 'Seen as {{node}}',
-  'stage.truth': 'The truth, which {{node}} cannot see',
+  'stage.truth': 'The truth, which {{node, node}} cannot see',
   'stage.seeAll': 'Show the whole cluster',
   'stage.resetZoom': 'Reset zoom',
   'stage.cut.hint': 'Drag across the cluster to partition it',

@@ -1,5 +1,6 @@
 /** Tests that the view of one node lasts as long as its run, and reaches links, images and slides. */
 import { expect, it, onTestFinished } from 'vitest';
+import { summarizeKnowledge } from '../../../drawing/node-view/describeKnowledge';
 import { readNodeKnowledge } from '../../../drawing/node-view/nodeKnowledge';
 import { renderRunSvg } from '../../../export/renderRunSvg';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -10,6 +11,7 @@ import { unwrap } from '../../../lessons/testing/loadTestLesson';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { renameNodes } from '../../../scenario/editing/renameNodes';
 import type { Scenario } from '../../../scenario/types';
+import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import { loadLateCaptions } from '../../features/caption/lateCaptionLoader';
 import { readCaption } from '../../features/caption/readCaption';
 import { getStageViewSettings } from '../../features/export/getStageViewSettings';
@@ -36,7 +38,8 @@ const CRASH: Scenario = {
   initial: { leader: 'n3' },
   commands: [{ atMs: 300, do: 'crash', node: 'n3' }],
 };
-const KNOWLEDGE = 'What n1 knows: n1 believes that n3 leads. It last heard from n3 220 ms ago.';
+const KNOWLEDGE =
+  'What n1 knows: n1 believes that n3 leads. The last message from n3 came 220 ms ago.';
 
 const open = async () => openTab(await createRunLink({ ...CRASH, view: { seenBy: 'n1' } }));
 
@@ -79,7 +82,7 @@ it('captions what the node knows, also in Present and during playback, and sugge
   expect(readCaption(app).end).toMatchObject({ remedy: 'restart' });
   setSeenBy(app, 'n1');
   const belief = 'What n1 knows: n1 believes that n3 leads.';
-  const known = { text: expect.stringMatching(`^${belief} It last heard from n3`), end: null };
+  const known = { text: expect.stringMatching(`^${belief} The last message from n3`), end: null };
   expect(readCaption(app)).toMatchObject(known);
   onTestFinished(() => setPresenting(false));
   setPresenting(true);
@@ -147,4 +150,16 @@ it.each([
   const read = await readScene({ ...SCENE, ...change });
   expect(read).toMatchObject({ ok: true, notes: [{ path: 'scenes[0].show.seenBy' }] });
   expect(getSceneSeenBy(unwrap(read).scenes[0]!)).toBeUndefined();
+});
+
+it('does not put a numeric ID beside a number', async () => {
+  const run = await openScenarioDocument({
+    algorithm: 'raft',
+    nodes: [1, 2, 3],
+    initial: { leader: 3 },
+  });
+  run.seekUs(500_000);
+  expect(summarizeKnowledge(readNodeKnowledge(run, '1', String))).toMatch(
+    /^What node 1 knows: Node 1 believes that node 3 leads\. The last message from node 3 came \d/,
+  );
 });
