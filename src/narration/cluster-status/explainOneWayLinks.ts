@@ -34,3 +34,13 @@ export function explainOneWayLinks(run: RunView, node: NodeId, events: number): 
   const blocks = isFollowed && sendsUnansweredHeartbeats(run, node, events);
   return `${formatNode(node, 'Node')} ${links}${blocks ? ', so its heartbeats prevent an election' : ''}.`;
 }
+
+/** Explains the node whose links with all other live nodes work in only one direction, or returns ''. */
+export function explainOneWayNode(run: RunView, events: number): string {
+  const history = getRunHistory(run);
+  const live = run.world.candidates.filter((id) => history.node(id).up.after(events));
+  const isOneWay = (a: NodeId, b: NodeId): boolean =>
+    a === b || history.canSend(a, b, events) !== history.canSend(b, a, events);
+  const node = live.find((a) => live.every((b) => isOneWay(a, b)));
+  return node === undefined ? '' : explainOneWayLinks(run, node, events);
+}

@@ -34,7 +34,7 @@ async function openAt(ms: number, algorithm: string, commands: object[], more: o
 it.each([
   ['raft', cut(OTHERS, 'n5'), 'reaches all other nodes and hears none'],
   ['raft', cut('n5', OTHERS), 'hears all other nodes and reaches none'],
-  ['raft', cut(OTHERS.slice(1), 'n5'), 'reaches all other nodes and hears n1'],
+  ['raft', cut(OTHERS.slice(1), 'n5'), 'reaches all other nodes and hears only n1'],
   ['bully', cut(OTHERS, 'n5'), 'reaches all other nodes and hears none'],
 ])('%s, %j: the leader %s', async (algorithm, command, links) => {
   expect((await openAt(3001, algorithm, [command])).status).toContain(`, but it ${links}.`);
@@ -42,7 +42,7 @@ it.each([
 
 it('does not say that a client cannot reach a server that it only cannot hear', async () => {
   const { status } = await openAt(3001, 'etcd', [cut('s1', 'n1')], { nodes: 1, initial: {} });
-  expect(status).toBe('n1 believes it is the leader, but it reaches s1 and hears none.');
+  expect(status).toBe('n1 believes it is the leader, but it reaches s1 but does not hear it.');
 });
 
 it('does not speak of the sides of a partition', async () => {
@@ -66,6 +66,11 @@ it.each([
   ['bully', cut(OTHERS, 'n5'), 'Messages between them get through in only one direction.'],
 ])('%s, %j: the outcome says "%s"', async (algorithm, command, sentence) => {
   expect((await openAt(9000, algorithm, [command])).outcomes.at(-1)).toContain(sentence);
+});
+
+it('names a deaf follower that keeps an election from finishing', async () => {
+  const { outcomes } = await openAt(9000, 'raft', [cut(['n2', 'n3', 'n4', 'n5'], 'n1')]);
+  expect(outcomes.join(' ')).toContain('n1 reaches all other nodes and hears none.');
 });
 
 it('does not blame heartbeats if the followers ping the leader instead', async () => {

@@ -24,10 +24,15 @@ export function describeOneWayLinks(run: RunView, node: NodeId, events: number):
   if (reached.join() === heard.join()) return null;
   const name = (ids: readonly NodeId[]): string => {
     if (ids.length === 0) return 'none';
-    const isAll = ids.length === peers.length && ids.length > 1 && peers !== servers;
-    return isAll ? 'all other nodes' : formatNodeNames(...ids);
+    if (ids.length < peers.length) return `only ${formatNodeNames(...ids)}`;
+    return ids.length > 1 && peers !== servers ? 'all other nodes' : formatNodeNames(...ids);
   };
-  return reached.length < heard.length
+  const isMute = reached.length < heard.length;
+  if (peers.length === 1)
+    return isMute
+      ? `hears ${name(peers)} but does not reach it`
+      : `reaches ${name(peers)} but does not hear it`;
+  return isMute
     ? `hears ${name(heard)} and reaches ${name(reached)}`
     : `reaches ${name(reached)} and hears ${name(heard)}`;
 }

@@ -6,12 +6,14 @@ import type { ClusterStatus } from '../../measure/clusterStatus';
 import { hasPrimary, listServers, needsQuorum } from '../../measure/clusterStatus';
 import type { MeasuredElection } from '../../measure/elections';
 import { listInterventions } from '../../measure/elections';
+import { measureRun } from '../../measure/measureAtPlayhead';
+import { METRIC_IDS } from '../../measure/metrics';
 import { getStatusAfter } from '../../measure/statusHistory';
 import type { Playhead, RunView } from '../../session/types';
 import { splitSentences } from '../captions/currentCaption';
 import { describeClusterStateAfter } from '../cluster-status/clusterStateCaptions';
 import { diagnoseMissingQuorum } from '../cluster-status/diagnoseMissingQuorum';
-import { explainOneWayLinks } from '../cluster-status/explainOneWayLinks';
+import { explainOneWayLinks, explainOneWayNode } from '../cluster-status/explainOneWayLinks';
 import { findAwaitedRepair } from '../cluster-status/stuckClusterDetection';
 import { findWorkingLeader } from '../cluster-status/workingLeader';
 import { areAllNodesVoters, filterClusterMembers } from '../clusterMembershipQueries';
@@ -19,6 +21,7 @@ import { createNarrationPhrase } from '../phraseFormat';
 import type { PhraseFormatter } from '../phraseFormat';
 import { getRunHistory } from '../runHistoryIndex';
 import { formatSpan, groupDigits } from '../steps/rowLabels';
+import { findLastFault } from '../steps/stepRows';
 import { findElection } from './findElection';
 import { listOutcomes } from './findOutcomes';
 import { isCutOffFromService, viewAt } from './futileSteps';
@@ -132,10 +135,12 @@ function explainOutage(situation: Situation): string {
   const isElecting =
     !claimant && isOpen && getRunHistory(run).hasAttempt(election.startEvent, event);
   if (reason) return say(reason);
-  if (isElecting) return joinSentences('The election has not finished.', describeCost(situation));
+  const links = explainOneWayNode(run, event);
+  if (isElecting)
+    return joinSentences('The election has not finished.', links, describeCost(situation));
   // The title of that result says what the nodes believe.
   const isTold = situation.election.result.kind === 'leaderDown';
-  return isTold ? '' : say(describeClusterStateAfter(run, event));
+  return isTold ? '' : joinSentences(say(describeClusterStateAfter(run, event)), links);
 }
 
 /** True if the same node has been the working leader throughout the election. */
@@ -146,25 +151,31 @@ function isLeaderKept({ run, election, event, working }: Situation): boolean {
   return all.every((one) => one.working === working);
 }
 
-/** Says since when a number counts, unless that is the last thing that was done to the cluster. */
-function describeStart({ run, election }: Situation): string {
+/** Says since when a number counts, unless that is the last thing that was done, and the rows are timed from it. */
+function describeStart({ run, election, event }: Situation, isContinued: boolean): string {
   const { us } = election.from;
-  if ((listInterventions(run, election).at(-1)?.outcome!.us ?? us) === us) return '';
+  const others = [listInterventions(run, election).at(-1)?.outcome, findLastFault(run, event)];
+  if (!isContinued && others.every((one) => (one?.us ?? 0) === us)) return '';
   return `, counted from ${us === 0 ? 'the start' : formatSpan(run, us)}`;
 }
 
-/** An election's second outcome would repeat the cost that its first has told. */
+/** An election's later outcome gives the cost again only if it has grown. */
 function describeCost(situation: Situation): string {
   const { run, election } = situation;
-  if (listOutcomes(run, election.from.event + 1, election.to.event - 1).length > 0) return '';
-  const { outageMs, twoActiveLeadersMs, electionMessages: count } = election.cost;
+  const { from, to, cost } = election;
+  const told = listOutcomes(run, from.event + 1, to.event - 1).at(-1);
+  const since = told && measureRun(run, told, to);
+  if (since && METRIC_IDS.every((id) => since[id] === 0)) return '';
+  const { outageMs, twoActiveLeadersMs, electionMessages: count } = cost;
   const costs = [
     outageMs > 0 && `${formatSpan(run, outageMs * 1000)} without a working leader`,
     twoActiveLeadersMs > 0 &&
       `${formatSpan(run, twoActiveLeadersMs * 1000)} with two active leaders`,
     count > 0 && `${groupDigits(count)} election message${count === 1 ? '' : 's'}`,
   ].filter(Boolean);
-  return costs.length > 0 ? `${costs.join(', ')}${describeStart(situation)}.` : '';
+  return costs.length > 0
+    ? `${costs.join(', ')}${describeStart(situation, told !== undefined)}.`
+    : '';
 }
 
 /** Says why the nodes that are cut off from the leader have not elected another. */
@@ -243,7 +254,8 @@ export function describeOutcome(
   switch (result.kind) {
     case 'unstable': {
       const detail = `The leadership has changed ${groupDigits(result.changes)} times in ${formatSpan(run, to.us - from.us)}.`;
-      return { state: 'none', title: 'No stable leader', detail };
+      const links = explainOneWayNode(run, event);
+      return { state: 'none', title: 'No stable leader', detail: joinSentences(detail, links) };
     }
     case 'splitBrain': {
       const title = `Split brain: ${name(...result.leaders)} ${result.leaders.length === 2 ? 'both' : 'all'} lead`;

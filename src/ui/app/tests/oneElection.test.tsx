@@ -14,9 +14,11 @@ import { detailsPanelTexts } from '../../../i18n/en/detailsPanel';
 import { initialPageTexts } from '../../../i18n/en/initialPage';
 import { slidesTexts } from '../../../i18n/en/slides';
 import { initTranslations, registerUiTranslations } from '../../../i18n/initTranslations';
+import { unwrap } from '../../../lessons/testing/loadTestLesson';
 import { listSeeds } from '../../../lib/testing/testDepth';
 import { getStatus } from '../../../measure/measureAtPlayhead';
 import { narrationTexts } from '../../../narration/narrationTexts';
+import { findScenarioLibraryEntry } from '../../../scenario/library/scenarioLibrary';
 import { seekSessionToPosition } from '../../../session/seekSessionToPosition';
 import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
 import type { Playhead, Session } from '../../../session/types';
@@ -69,7 +71,7 @@ function predictTitle(run: Session): RegExp {
   if (conflicting.length > 0) return new RegExp(`^Split brain: ${conflicting.join('(, | and )')} `);
   return working === null
     ? /^No (working )?leader/
-    : new RegExp(`^${working} (still )?(leads|holds)`);
+    : new RegExp(`^(Node )?${working} (still )?(leads|holds)`);
 }
 
 const readCount = (text: string) =>
@@ -151,4 +153,20 @@ it('counts again after the outcome that there is no majority', async () => {
   const raft = { v: 2, algorithm: 'raft', nodes: 3, initial: { leader: 'n1' } };
   const counted = await checkDemo({ ...raft, commands });
   expect(counted).toEqual([expect.stringMatching(/ leads.* election messages\.$/)]);
+});
+
+it('gives the whole cost at a second outcome, if the election went on after the first', async () => {
+  const { scenario } = unwrap((await findScenarioLibraryEntry('ring/winner-crashes'))!.load());
+  const counted = await checkDemo(scenario);
+  expect(counted.at(-1)).toMatch(/^Node 4 leads.* election messages, counted from the start\.$/);
+});
+
+it('says since when it counts if the rows are timed from an earlier fault', async () => {
+  const commands = [
+    { atMs: 300, do: 'partition', groups: [['n6'], ['rest']] },
+    { atMs: 3000, do: 'heal' },
+    { atMs: 4000, do: 'timeout', node: 'n6' },
+  ];
+  const counted = await checkDemo({ ...BULLY, initial: { leader: 'n6' }, commands });
+  expect(counted.at(-1)).toMatch(/^n6 leads.* counted from 4 s\.$/);
 });
