@@ -20,6 +20,7 @@ import { loadScene, unwrap } from '../../../../lessons/testing/loadTestLesson';
 import { narrationTexts } from '../../../../narration/narrationTexts';
 import type { Scenario } from '../../../../scenario/types';
 import { openHeldRun, playMoves } from '../../../../session/testing/playMoves';
+import { openScenarioDocument } from '../../../../session/testing/runScenarioDocument';
 import type { Playhead, Session } from '../../../../session/types';
 import { getClockUs } from '../../../../session/clockTime';
 import { findSequel, prepareExerciseAfterStep } from '../drafts/askAfterStep';
@@ -205,6 +206,29 @@ describe('a second fault', () => {
     const crash = { atMs: stop.us / 1000 - 20, do: 'crash', node: 'n3' } as const;
     const keys = await listKeys({ ...scenario, commands: scenario.commands!.with(1, crash) });
     expect(Object.keys(keys)).toEqual(['rivals', 'stands']);
+  });
+
+  it('at a leader that is not established yet does not make none the key', async () => {
+    const setup = { algorithm: 'raft', nodes: 4, initial: { leader: 'n4' } };
+    const run = await openScenarioDocument({
+      ...setup,
+      commands: [{ atMs: 100, do: 'crash', node: 'n4' }],
+    });
+    run.seekUs(2_000_000);
+    const win = run.facts.find(
+      (one) => one.fact === 'belief' && one.leader === one.node && one.us > 0,
+    )!;
+    run.seekEvent(win.event + 1);
+    run.act({ do: 'crash', node: run.trace.event(win.event).actor! });
+    const { draft } = await turnIntoLesson(convertUserCommandsToScript(run.toScenario()));
+    const at = draft.scenes.findIndex(({ title }) => title === 'n4 crashes');
+    const { computed } = (await offerAfterStep(draft, draft.scenes[at]!))!;
+    expect(computed.length).toBeGreaterThan(0);
+    for (const offer of computed)
+      expect(
+        computeCorrectResponse((await ask(draft, at, offer))[1]!)!.value,
+        offer.id,
+      ).not.toBeNull();
   });
 
   it('leaves No as the key if no leader would be elected without it', async () => {

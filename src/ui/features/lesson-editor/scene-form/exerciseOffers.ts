@@ -27,6 +27,22 @@ export interface ExerciseOffers {
 
 const translate: TranslateFn = (key, values = {}) => i18next.t(key, values);
 
+/** A key counts only established leaders, so it would say "none" about a node that the lesson shows as elected. */
+function deniesElection(
+  { run, from, until }: LessonScenePreview,
+  { spec }: AnswerSpecSuggestion,
+): boolean {
+  if (spec.type !== 'node' || until === null) return false;
+  const isClaimed = run.facts.some(
+    (one) =>
+      one.fact === 'belief' &&
+      one.leader === one.node &&
+      one.event >= from.event &&
+      one.event < until.event,
+  );
+  return isClaimed && computeAnswer(run, spec, from, until)?.value === null;
+}
+
 export const offerAtStart = (
   key: string,
   preview: LessonScenePreview,
@@ -35,10 +51,12 @@ export const offerAtStart = (
   key,
   isAfterStep: false,
   choices: suggestQuestions(preview, translate),
-  computed: specs.map(({ id, spec, text }) => ({
-    id: `computed ${id}`,
-    ask: { text, answer: spec },
-  })),
+  computed: specs
+    .filter((one) => !deniesElection(preview, one))
+    .map(({ id, spec, text }) => ({
+      id: `computed ${id}`,
+      ask: { text, answer: spec },
+    })),
   tasks: suggestTasks(preview, translate),
   goal: getNewLeaderCondition(preview),
 });
@@ -62,7 +80,11 @@ export async function offerAfterStep(
     );
   };
   const scene = getSequelRange(sequel);
-  const specs = listAnswerSpecs({ scene, continued, scenario, algorithm: run.algorithm });
+  // Among held moves, a time cannot tell a student which of them count.
+  const specs =
+    until.us === from.us
+      ? []
+      : listAnswerSpecs({ scene, continued, scenario, algorithm: run.algorithm });
   return {
     ...offerAtStart(step.key, preview, specs.filter(isOpen)),
     isAfterStep: true,
