@@ -294,7 +294,7 @@ test('corrects a range that ends early, when grading and in the editor', FULL, a
   const grading = new GradingPage(conclave);
   await page.reload();
   await homework.proveAuthorship(buffer);
-  await expect(page.getByRole('alert')).toContainText('The answer key of “Crash” is wrong.');
+  await expect(page.getByRole('alert')).toContainText('The answer key is wrong for “Crash”.');
   await homework.grade.click();
   await expect(conclave.button('Correct the range')).toBeVisible();
   await grading.checkPastedAnswers(link);

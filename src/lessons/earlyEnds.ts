@@ -11,7 +11,7 @@ import { evaluateGoal } from '../session/goals/goalEvaluation';
 import type { CommandRecord, Playhead, Session } from '../session/types';
 import { omitCommands } from './omitCommands';
 import { computeCorrectResponse } from './questions/computeCorrectResponse';
-import type { LoadedLesson, PlayableScene } from './readLesson';
+import type { LoadedLesson, LoadedLessonScene, PlayableScene } from './readLesson';
 import { readLesson } from './readLesson';
 import { endBeforeCommand, isWholeInstant, toSceneBoundary } from './sceneBoundaries';
 import { finishSceneDryRun } from './sceneDryRun';
@@ -23,7 +23,7 @@ const FORECASTS = [
   {
     text: 'Will a new leader be elected?',
     no: 'No leader was elected within {{lengthMs}}.',
-    yes: '{{leader}} became the next leader.',
+    yes: 'The leader at {{endTime}} is {{leader}}.',
   },
   {
     text: 'Will two nodes claim to be the leader at the same time?',
@@ -48,8 +48,7 @@ function findForeseeable(
   return met && find(omitCommands(run, faults)) && met;
 }
 
-/** Returns the right end if the question ends early, and that changes its answer. */
-export function findCorrectedEnd(playable: PlayableScene): TimeBoundary | null {
+function findEndInRun(playable: PlayableScene): TimeBoundary | null {
   const { scene, scenario, algorithm } = playable;
   const { ask, task, until, formerUntil } = scene;
   if (!ask || !dependsOnScene(ask) || task || formerUntil || !until || 'commands' in until)
@@ -57,9 +56,8 @@ export function findCorrectedEnd(playable: PlayableScene): TimeBoundary | null {
   const [yes] = (ask.options ?? []).flatMap(({ right }) =>
     typeof right === 'object' && 'when' in right ? right : [],
   );
-  const isUnedited = FORECASTS.some(
-    ({ text, no }) => text === ask.text && ask.options?.some(({ because }) => because === no),
-  );
+  const hasText = FORECASTS.some(({ text }) => text === ask.text);
+  const hasReason = FORECASTS.some(({ no }) => ask.options?.some(({ because }) => because === no));
   const run = createSession(scenario, algorithm);
   const faults = run.commands
     .filter(({ command }) => isIntervention(command) && !choosesOrder(command))
@@ -68,18 +66,36 @@ export function findCorrectedEnd(playable: PlayableScene): TimeBoundary | null {
   const next = faults.find(({ us }) => us > endUs);
   // The question about a new leader ended at a whole millisecond.
   const unitUs = yes?.when === 'seated' && !yes.node ? 1000 : 1;
-  if (next && endUs === Math.floor((next.us - 1) / unitUs) * unitUs) {
+  const isBeforeFault = next && endUs === Math.floor((next.us - 1) / unitUs) * unitUs;
+  if (isBeforeFault) {
     const answerAt = (end: TimeBoundary): string =>
       JSON.stringify(computeCorrectResponse({ ...playable, scene: { ...scene, until: end } }));
     const end = endBeforeCommand(run, next);
     if (end && answerAt(end) !== answerAt({ atMs: endUs / 1000 })) return end;
   }
-  if (!yes || !isUnedited) return null;
+  // An author's own question may ask about a short range on purpose.
+  const isSuggested = isBeforeFault ? hasText || hasReason : hasText && hasReason;
+  if (!yes || !isSuggested) return null;
   const { from, until: given } = finishSceneDryRun(widenToQuestion(playable), run);
   const later = faults.filter(({ us }) => given && us > given.us);
   if (!from || later.length === 0 || evaluateGoal(run, yes, from, given!).met) return null;
   const met = findForeseeable(run, yes, from, later);
   return met && toSceneBoundary(run, from, met);
+}
+
+const isTemplate = ({ scene, sharedBy: [source = scene] = [] }: LoadedLessonScene): boolean =>
+  source.vary !== undefined;
+
+const isForecast = ({ ask }: Pick<LessonScene, 'ask'>): boolean =>
+  ask?.options?.some(({ right }) => typeof right === 'object' && 'not' in right) === true;
+
+/** Returns the right end if the question ends early, and that changes its answer. */
+export function findCorrectedEnd(loaded: LoadedLessonScene): TimeBoundary | null {
+  const end = findEndInRun(loaded);
+  if (end === null || !isTemplate(loaded) || !isForecast(loaded.scene)) return end;
+  // Each variant's election takes a time of its own.
+  const { untilMs = Infinity } = loaded.scenario;
+  return { atMs: Math.min(Math.floor(end.atMs) + LOOKAHEAD_US / 1000, untilMs) };
 }
 
 /** Returns the keys to change. `formerUntil` keeps the variants, and the points of earlier answers. */

@@ -30,6 +30,8 @@ export interface SubmittedAnswer {
    * validated yet.
    */
   readonly commands?: readonly Command[];
+  /** Set if the question's range had been corrected, so that the student never had its former key. */
+  readonly isCorrected?: true;
 }
 
 export interface HomeworkSubmission {
@@ -67,6 +69,7 @@ function pack(submission: HomeworkSubmission): readonly unknown[] {
     ...(commands === undefined ? [] : [commands]),
   ]);
   const { revision = CURRENT_REVISION } = submission;
+  const corrected = answers.flatMap(({ isCorrected }, at) => (isCorrected ? at : []));
   const fields = [
     v,
     lesson,
@@ -75,6 +78,7 @@ function pack(submission: HomeworkSubmission): readonly unknown[] {
     createdAtMs,
     packedAnswers,
     ...(revision === FIRST_REVISION ? [] : [revision]),
+    ...(revision === FIRST_REVISION || corrected.length === 0 ? [] : [corrected]),
   ];
   return [...fields, computeChecksum(fields)];
 }
@@ -90,7 +94,7 @@ function unpackResponse(packed: Json | undefined): QuestionResponse | null {
   return nodes?.every((node) => typeof node === 'string') ? { type: 'nodes', value: nodes } : null;
 }
 
-function unpackAnswer(packed: Json): SubmittedAnswer | null {
+function unpackAnswer(packed: Json, isCorrected: boolean): SubmittedAnswer | null {
   const [questionId, instanceHash, packedResponse, commands] = toList(packed) ?? [];
   const response = unpackResponse(packedResponse);
   if (typeof questionId !== 'string' || typeof instanceHash !== 'string') return null;
@@ -103,17 +107,20 @@ function unpackAnswer(packed: Json): SubmittedAnswer | null {
     ...(response !== null && { response }),
     ...(options.length > 0 && { options }),
     ...(commands !== undefined && { commands: commands as unknown as readonly Command[] }),
+    ...(isCorrected && { isCorrected }),
   };
 }
 
 function unpack(packed: Json): Result<HomeworkSubmission> {
   const fields = toList(packed) ?? [];
-  const [v, lesson, studentId, name, createdAtMs, packedAnswers, afterAnswers] = fields;
+  const [v, lesson, studentId, name, createdAtMs, packedAnswers, afterAnswers, corrected] = fields;
   if (typeof v === 'number' && v > 1 && fields.at(-1) === computeChecksum(fields.slice(0, -1))) {
     const problem = 'The submission was created with a newer version of Conclave.';
     return failWithProblem('link', problem, 'Update Conclave.');
   }
-  const answers = toList(packedAnswers)?.map(unpackAnswer);
+  const answers = toList(packedAnswers)?.map((one, at) =>
+    unpackAnswer(one, toList(corrected)?.includes(at) === true),
+  );
   if (
     v !== 1 ||
     fields.at(-1) !== computeChecksum(fields.slice(0, -1)) ||

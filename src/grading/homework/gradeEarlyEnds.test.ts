@@ -47,8 +47,15 @@ async function load(question: object, keys: object = {}): Promise<LoadedLesson> 
   return unwrap(await readLesson({ v: 1, title: 'Crashes', mode: 'homework', scenes, ...keys }));
 }
 
-async function grade(lesson: LoadedLesson, response: QuestionResponse, revision: number) {
-  const answers = [{ questionId: 'Q', instanceHash: lesson.scenes[0]!.instanceHash, response }];
+async function grade(
+  lesson: LoadedLesson,
+  response: QuestionResponse,
+  revision: number,
+  more: object = {},
+) {
+  const answers = [
+    { questionId: 'Q', instanceHash: lesson.scenes[0]!.instanceHash, response, ...more },
+  ];
   const content = toSubmissionUrl({ v: 1, lesson: 'Crashes', studentId: '7', answers, revision });
   const { total, flags } = (await gradeAtOnce(lesson, [{ path: 'a.txt', content }])).students[0]!;
   return [total, ...flags.map(({ kind }) => kind)];
@@ -57,6 +64,7 @@ async function grade(lesson: LoadedLesson, response: QuestionResponse, revision:
 it.each([
   [ELECTED, YES, NO],
   [INTERRUPTED, YES, NO],
+  [{ ...INTERRUPTED, ask: { ...ELECTED.ask, text: 'Is a new leader elected?' } }, YES, NO],
   [LEADER, { type: 'node', value: 'n3' }, { type: 'node', value: null }],
 ] as const)(
   'keeps the points of an earlier answer, and flags it: %#',
@@ -68,14 +76,15 @@ it.each([
     expect(listEarlyEnds(corrected)).toEqual([]);
     expect(await grade(corrected, right, 5)).toEqual([1]);
     expect(await grade(corrected, former, 5)).toEqual([1, 'pointsKept']);
-    expect(await grade(corrected, former, CURRENT_REVISION)).toEqual([0]);
+    expect(await grade(corrected, former, CURRENT_REVISION)).toEqual([1, 'pointsKept']);
+    expect(await grade(corrected, former, CURRENT_REVISION, { isCorrected: true })).toEqual([0]);
   },
 );
 
 it('corrects the explanation too', async () => {
   const { scenes } = unwrap(await correctEarlyEnds(await load(ELECTED)));
   const text = scenes[0]!.scene.ask!.options![0]!.because!;
-  expect(finishSceneDryRun(scenes[0]!).fill(text)).toBe('n3 became the next leader.');
+  expect(finishSceneDryRun(scenes[0]!).fill(text)).toMatch(/^The leader at [\d.]+ ms is n3\.$/);
 });
 
 it.each([
@@ -108,3 +117,17 @@ it.each(['recorded', 'unrecorded'])('keeps the %s variants', { tags: ['full'] },
     expect(unwrap(after).scenes[0]!.scenario).toEqual(unwrap(before).scenes[0]!.scenario);
   }
 });
+
+it(
+  'corrects the key of every variant, however long its election takes',
+  { tags: ['full'] },
+  async () => {
+    const corrected = unwrap(
+      await correctEarlyEnds(await load({ ...ELECTED, vary: { ids: true } })),
+    );
+    for (const id of ['1', '2', '3', '4', '5', '6']) {
+      const { scenes } = unwrap(await instantiateLesson(corrected, id));
+      expect(computeCorrectResponse(scenes[0]!)).toEqual(YES);
+    }
+  },
+);

@@ -106,14 +106,15 @@ export function* scoreSubmission(
     const former = isOtherInstance
       ? []
       : releases.map(({ revision }) => withFormerAlgorithm(scene, revision));
-    // These are also graded by the rules of version 0.6.
-    const earlier = isOtherInstance || own > REVISION_OF_0_6 ? [] : [scene, ...former];
+    const seen = isOtherInstance ? [] : [scene, ...former];
+    const isFrom06 = own <= REVISION_OF_0_6;
     if (ask) {
       const error = explainError(scene, response, isOtherInstance);
       const isRightIn = (scenes: StudentInstance): boolean =>
         response !== undefined && scenes.some((one) => wasCorrect(one, response));
       const isRight = !error || isRightIn(former);
-      const isKept = !isRight && scene.scene.formerUntil && isRightIn(earlier.map(withFormerEnd));
+      const hadFormerKey = scene.scene.formerUntil && (isFrom06 || !answer?.isCorrected);
+      const isKept = !isRight && hadFormerKey && isRightIn(seen.map(withFormerEnd));
       scores.push({
         ...toScore(ask.points ?? 1, isRight || isKept ? undefined : error),
         ...(isKept && {
@@ -125,9 +126,9 @@ export function* scoreSubmission(
       let error = yield* replayTask(scene, task, commands);
       for (const one of former)
         if (error && (yield* replayTask(one, task, commands)) === undefined) error = undefined;
-      const lenient = toFormerPuzzle(task);
+      const lenient = isFrom06 && toFormerPuzzle(task);
       let keptBecause: string | undefined;
-      for (const one of earlier)
+      for (const one of seen)
         if (error && lenient && (yield* replayTask(one, lenient, commands)) === undefined)
           [keptBecause, error] = [describeKeptPuzzle(error), undefined];
       scores.push({ ...toScore(task.points ?? 1, error), ...(keptBecause && { keptBecause }) });

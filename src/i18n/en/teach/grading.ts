@@ -9,7 +9,7 @@ export const gradingTexts = {
     'Your draft of this material differs from the version that is being graded.',
   'grading.correctEnds': 'Correct the range',
   'grading.earlyEnds':
-    'The answer key of {{titles}} is wrong, because the question’s range ends too early. After the correction, the right answer earns the points. Earlier answers that match the old key keep theirs, and are flagged.',
+    'The answer key is wrong for {{titles}}, because the range ends too early. After the correction, the right answer earns the points. Earlier answers that match the old key keep theirs, and are flagged.',
   'grading.useDraft': 'Grade with the draft',
   'grading.needsActivity':
     'To grade these submissions, choose the material or open the file that you handed out.',

@@ -6,7 +6,7 @@ export const instructorTexts = {
   'instructor.exportShort': 'Export',
   'instructor.grade': 'Grade submissions',
   'instructor.gradeShort': 'Grade',
-  'instructor.earlyEnds': 'The answer key of {{titles}} is wrong. Choose Grade to correct it.',
+  'instructor.earlyEnds': 'The answer key is wrong for {{titles}}. Choose Grade to correct it.',
   'instructor.own': 'This is your homework. Students do not see these buttons.',
   'instructor.title': 'For instructors',
   'instructor.needsFile':

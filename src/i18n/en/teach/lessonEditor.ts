@@ -103,7 +103,7 @@ export const lessonEditorTexts = {
     'The step of this comment was not found in the run, so the scene stays at the fault before it.',
   'writing.stopHint': 'Check the scene’s texts and its end.',
   'writing.earlyEnd':
-    'The answer key is wrong, because the question’s range ends too early. Correcting it keeps the students’ variants, and the points of earlier answers.',
+    'The answer key is wrong, because the question’s range ends too early. The button corrects every such question, and keeps the students’ variants and the points of earlier answers.',
   'writing.correctEnd': 'Correct the range',
   'writing.keepStop': 'Keep it as it is',
   'writing.attempt':

@@ -10,6 +10,7 @@ import {
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { correctEnd } from '../../../../lessons/earlyEnds';
+import type { TimeBoundary } from '../../../../lessons/types';
 import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { Button } from '../../../components/Button';
 import { useApp } from '../../../state/context/appContext';
@@ -17,6 +18,7 @@ import { chooseScene } from '../scene-form/openSceneOnStage';
 import type { DraftCheck } from '../drafts/checkDraft';
 import { ProblemList } from '../../../components/ProblemList';
 import { getQuestionNumber, listPool, retitleScene, sumPoints } from '../drafts/sceneGroupEdits';
+import { editDraftScene } from '../drafts/draftEdits';
 import { draftStore, updateDraftScene } from '../drafts/draftStoreInstance';
 import type { DraftScene } from '../drafts/lessonDraft';
 import { isQuestionComplete, sanitizeSingleLineText } from '../drafts/lessonDraft';
@@ -139,13 +141,20 @@ function StopWarning({ scene: { key, stop }, isOpen }: Pick<Props, 'scene' | 'is
 function EarlyEndWarning({ scene, check }: Pick<Props, 'scene' | 'check'>): ReactNode {
   const { t } = useEditorTexts();
   const { key } = scene;
-  const end = check?.correctedEnds.get(key);
   // The check lags behind the draft.
-  if (!end || check?.draft.scenes.find((one) => one.key === key)?.until !== scene.until)
-    return null;
+  const findEnd = (one: DraftScene): TimeBoundary | null | undefined =>
+    check?.draft.scenes.find((checked) => checked.key === one.key)?.until === one.until
+      ? check?.correctedEnds.get(one.key)
+      : null;
+  if (!findEnd(scene)) return null;
   const correct = (): void => {
     document.querySelector<HTMLElement>(`[data-key="${key}"]`)?.focus();
-    updateDraftScene(key, correctEnd(scene, end));
+    draftStore.change((draft) =>
+      draft.scenes.reduce((edited, one) => {
+        const end = findEnd(one);
+        return end ? editDraftScene(one.key, correctEnd(one, end))(edited) : edited;
+      }, draft),
+    );
   };
   return (
     <div className="callout stack stack--tight scene__warning">

@@ -1,10 +1,8 @@
 /** Turns the student's saved work into a submission. */
 import type { LoadedLesson, LoadedLessonScene } from '../../../../lessons';
 import { hashOptions } from '../../../../grading/homework/followChoice';
-import { findCorrectedEnd } from '../../../../lessons/earlyEnds';
 import type { HomeworkSubmission } from '../../../../lessons/submission';
 import { formatSubmissionFile, getSubmissionFileName } from '../../../../lessons/submission';
-import { REVISION_OF_0_6 } from '../../../../scenario/versions/formerReleases';
 import { downloadText } from '../../../lib/download';
 import {
   findSavedWork,
@@ -33,6 +31,7 @@ export function buildSubmission({ lesson, scenes }: LoadedLesson): HomeworkSubmi
       ...(response && { response }),
       ...(options && { options }),
       ...(attempt && { commands: attempt.commands }),
+      ...(scene.scene.formerUntil && { isCorrected: true as const }),
     };
   });
   // The link and the file are then the same submission, whenever each was made.
@@ -44,11 +43,7 @@ export function buildSubmission({ lesson, scenes }: LoadedLesson): HomeworkSubmi
     ...(name && { name }),
     ...(createdAtMs > 0 && { createdAtMs }),
     answers,
-    // Homework that still has an early end is graded as in the release that wrote it.
-    revision: Math.min(
-      findOldestRevision(scenes),
-      scenes.some(findCorrectedEnd) ? REVISION_OF_0_6 : Infinity,
-    ),
+    revision: findOldestRevision(scenes),
   };
 }
 
