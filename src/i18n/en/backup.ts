@@ -8,10 +8,15 @@ export const backupTexts = {
   'backup.kind.programs': 'Programs',
   'backup.kind.grading': 'Grading',
   'backup.kind.progress': 'Progress and scores',
+  'backup.kind.other': 'Unknown',
   'backup.more': 'and {{count}} more',
-  'backup.includeGrading': 'Include grading',
-  'backup.studentData':
-    "This backup contains students' data, such as names, IDs, answers and marks. It is not encrypted, so keep it private.",
+  'backup.include.homework': 'Include answers to homework',
+  'backup.include.grading': 'Include grading',
+  'backup.holds.homework':
+    'The answers to homework have the name and ID of each student who is listed with them.',
+  'backup.holds.grading': "Grading has your students' names, IDs, submissions and marks.",
+  'backup.keepPrivate': 'The file is not encrypted, so keep it private.',
+  'backup.holdsNone': "Students' names, IDs, answers and marks are left out.",
   'backup.lacksGrading':
     'The browser blocks the storage of submissions and rosters, so the backup has none. Keep their original files.',
   'backup.tooLarge':
@@ -21,14 +26,34 @@ export const backupTexts = {
   'restore.reading': 'Reading the backup…',
   'restore.outcome.added': 'New to this browser:',
   'restore.outcome.updated': 'Updated, because the backup has additions or later changes:',
-  'restore.outcome.copy': 'Different in the backup, so both versions are kept:',
-  'restore.outcome.conflict': 'Different in the backup. Whatever this browser lacks is added:',
-  'restore.outcome.unreadable_one':
-    '{{count}} item is left out, because it is damaged or needs a newer version of Conclave.',
-  'restore.outcome.unreadable_other':
-    '{{count}} items are left out, because they are damaged or need a newer version of Conclave.',
-  'restore.preferBackup': "Where they differ, use the backup's version instead of this browser's",
-  'restore.nothing': 'This browser already has everything in this backup, or later versions of it.',
+  'restore.copies':
+    "Older or different in the backup. Add these copies beside this browser's versions:",
+  'restore.copyName': '{{name}} (version of {{date}})',
+  'restore.conflicts': 'These differ. Choose which to keep:',
+  'restore.side.own': 'This browser: {{value}}',
+  'restore.side.offered': 'Backup: {{value}}',
+  'restore.all.own': 'All from this browser',
+  'restore.all.offered': 'All from the backup',
+  'restore.ownDamaged': 'damaged',
+  'restore.intact': 'intact',
+  'restore.answer': '{{answer}}',
+  'restore.noAnswer': 'no answer',
+  'restore.solved_one': 'solved with {{count}} action',
+  'restore.solved_other': 'solved with {{count}} actions',
+  'restore.unsolved_one': '{{count}} action, not solved',
+  'restore.unsolved_other': '{{count}} actions, not solved',
+  'restore.variants': 'Recorded variants of a question',
+  'restore.variantsHere': 'those that this browser handed out',
+  'restore.variantsThere': "those that the backup's browser handed out",
+  'restore.leftOut_one':
+    '{{count}} item is left out, because it is damaged or needs a newer version of Conclave:',
+  'restore.leftOut_other':
+    '{{count}} items are left out, because they are damaged or need a newer version of Conclave:',
+  'restore.missing_one': 'The file is incomplete: {{count}} item is missing.',
+  'restore.missing_other': 'The file is incomplete: {{count}} items are missing.',
+  'restore.unverified':
+    'This backup has been damaged or edited, and does not show where. Use an unedited copy if you have one, or check the work after restoring it.',
+  'restore.nothing': 'This backup adds nothing to the work in this browser.',
   'restore.confirm': 'Restore',
   'restore.cancel': 'Cancel',
   'restore.done': 'The backup has been restored.',
@@ -38,6 +63,8 @@ export const backupTexts = {
   'restore.failed': 'Restoring failed, and nothing has been changed. {{why}}',
   'restore.full':
     "The browser's storage is full or blocked. Delete work that you no longer need, or use another browser.",
+  'restore.gradingRefused':
+    "The browser's storage has no room for the submissions and rosters, or blocks them ({{name}}). Free some disk space, or turn off Include grading to restore the rest.",
   'restore.tooLarge': 'The file is larger than {{limit}} MiB, the limit for a backup.',
   'restore.tooLargeHint': 'Check that you chose the right file.',
   'restore.other': 'This file is not a backup.',
@@ -45,9 +72,8 @@ export const backupTexts = {
   'restore.newer':
     'This backup has version {{version}}, but this Conclave reads only version {{known}}.',
   'restore.newerHint': 'Open it in a newer version of Conclave.',
-  'restore.damaged': 'This backup is damaged: {{why}}.',
+  'restore.damaged': 'This backup is damaged, and none of its items is intact.',
   'restore.damagedHint': 'Use an unedited copy of the file, or make a new backup.',
-  'restore.notJson': 'it is incomplete or not valid JSON ({{message}})',
-  'restore.invalid': '"{{path}}" is missing or invalid',
-  'restore.changed': 'its contents do not match its checksum',
+  'restore.unreadable': 'The file cannot be read: {{message}}',
+  'restore.unreadableHint': 'Choose the file again, or use another copy of it.',
 } as const;

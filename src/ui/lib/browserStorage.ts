@@ -9,60 +9,58 @@
 import { isScormPackage } from './detectHosting';
 import { getNavigationType } from './navigationType';
 
-/** The keys of `createStoredStore` with the lifetime `browser`. */
-export type DeclaredLocalKey =
-  | 'lessons'
+/** The user's work, which a backup includes. */
+export type WorkKey =
+  | `scenario.${string}`
+  | `lesson.${string}`
+  | `variants.${string}`
   | 'ownHomework'
-  | 'unsharedScenes'
+  | `homework.${string}`
+  | `program.${string}`
+  | `marks.${string}`
+  | 'lessons'
   | 'practice'
   | 'results'
   | 'test'
   | `completed.${string}`
-  | `passed.${string}`;
+  | `passed.${string}`
+  | 'latestActivity';
 
-/** The keys of `createStoredStore` with the lifetime `tab`. */
-export type DeclaredTabKey =
-  | 'answerDrafts'
-  | 'experimentForm'
-  | 'lessonEditor'
-  | 'puzzleMoves'
-  | 'quiz'
-  | 'exerciseAttempt'
-  | 'exerciseForm';
-
-/** Local storage is shared by all tabs. */
-export type StorageKey =
-  | DeclaredLocalKey
+/** This device's settings, and the runs behind its history. */
+export type DeviceKey =
   | 'theme'
   | 'singleKeys'
   | 'plainLabels'
   | 'inspector'
-  | 'work'
-  | 'kept'
-  | 'latestActivity'
   | 'name'
   | 'courseSite'
-  | 'programLanguage'
   | `courseSite.${string}`
-  | `homework.${string}`
-  | `lesson.${string}`
-  | `marks.${string}`
-  | `program.${string}`
-  | `scenario.${string}`
-  | `variants.${string}`;
+  | 'programLanguage'
+  | 'unsharedScenes'
+  | 'work'
+  | 'kept';
+
+/** Local storage is shared by all tabs. */
+export type StorageKey = WorkKey | DeviceKey;
 
 /** Session storage belongs to one tab, and lasts until the tab closes. */
-type SessionKey =
-  | DeclaredTabKey
+export type SessionKey =
+  | 'answerDrafts'
   | 'approvedPrograms'
   | 'assignment'
   | 'desk'
   | 'draft'
+  | 'exerciseAttempt'
+  | 'exerciseForm'
+  | 'experimentForm'
   | 'followedProgram'
   | 'leaving'
   | 'leavingSavedId'
+  | 'lessonEditor'
   | 'outdated'
   | 'presenting'
+  | 'puzzleMoves'
+  | 'quiz'
   | 'reloaded'
   | 'simulate'
   | 'simulateSavedId'
@@ -194,15 +192,3 @@ export function takeUrlFragmentForReload(address: string): string | null {
     return null;
   }
 }
-
-/**
- * Saves what this tab is presenting as the page unloads. Null clears it. If saving fails, a reload
- * shows the normal page.
- */
-export function savePresentationState(state: string | null): void {
-  if (state === null) removeSessionStorage('presenting');
-  else writeSessionStorage('presenting', state);
-}
-
-/** Returns what this tab was presenting when the page unloaded, or null. */
-export const readPresentationState = (): string | null => readSessionStorage('presenting');

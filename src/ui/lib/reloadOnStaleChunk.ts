@@ -2,10 +2,11 @@
  * Handles chunks that are missing because a new version was deployed after the page loaded. The
  * page reloads once and keeps the run's position. If that does not help, it only shows an error.
  */
-import { readSessionStorage, removeSessionStorage, writeSessionStorage } from './browserStorage';
 import { isScormPackage, isSingleFileBuild } from './detectHosting';
 import { isAssetGone } from './isAssetGone';
+import { createStoredText } from './storedStore';
 
+const reloadedStore = createStoredText('reloaded', 'tab');
 let isPrefetching = false;
 
 /** Loads chunks before they are needed. A failure here does not trigger a reload. */
@@ -17,7 +18,7 @@ export async function prefetchChunks(loaders: readonly (() => Promise<unknown>)[
   );
   isPrefetching = false;
   // All chunks loaded, so allow one more reload for a future deployment.
-  if (results.every(({ status }) => status === 'fulfilled')) removeSessionStorage('reloaded');
+  if (results.every(({ status }) => status === 'fulfilled')) reloadedStore.clear();
 }
 
 /** The service worker does not answer HEAD requests. Resolves to null if the host is unreachable. */
@@ -28,9 +29,9 @@ const probeHost = (url: string): Promise<Response | null> =>
 export async function reloadPageOnce(): Promise<void> {
   if (isScormPackage || !navigator.onLine) return;
   const response = await probeHost(window.location.href);
-  if (response === null || readSessionStorage('reloaded') !== null) return;
+  if (response === null || reloadedStore.readShared() !== null) return;
   // Reload only if the attempt could be recorded. Otherwise the page could reload forever.
-  if (writeSessionStorage('reloaded', 'yes')) window.location.reload();
+  if (reloadedStore.save('yes')) window.location.reload();
 }
 
 /** For a failure that may or may not come from a deployment, such as a worker's. */

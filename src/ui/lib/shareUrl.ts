@@ -5,18 +5,15 @@
 import { useSyncExternalStore } from 'react';
 import { LINK_REACH_TEXTS, getLinkReach } from '../../scenario/links/linkReach';
 import { isTrackingParameter } from '../../scenario/links/repairLink';
-import type { StorageKey } from './browserStorage';
-import {
-  listLocalStorage,
-  readLocalStorage,
-  watchOtherTabs,
-  writeLocalStorage,
-} from './browserStorage';
 import { isMoodlePage, isMoodleResource, omitMoodleRevision } from './moodleUrls';
+import type { StoredStore } from './storedStore';
+import { createStoredFamily, createStoredText, PLAIN_TEXT } from './storedStore';
 
-/** The choice that storage refused. */
-let unstoredSite: string | null = null;
-const listeners = new Set<() => void>();
+const sitesByFolder = createStoredFamily({
+  ...PLAIN_TEXT,
+  key: 'courseSite.',
+  lifetime: 'browser',
+});
 
 /** Keeps the query parameters that a host may need, and nothing that names material. */
 function toBaseUrl(address: string): string {
@@ -63,28 +60,26 @@ export function parseCourseSite(typed: string): ParsedSite {
 
 const getFolder = (path: string): string => path.slice(0, path.lastIndexOf('/') + 1);
 
-const getStorageKey = (): StorageKey =>
-  `courseSite.${omitMoodleRevision(getFolder(window.location.pathname))}`;
-
-/** Empty if the user chose to have no course site here, and null if there was no choice yet. */
-const readChoice = (): string | null => unstoredSite ?? readLocalStorage(getStorageKey());
+/** It is empty if the user chose to have no course site here, and null if there was no choice yet. */
+const getChoiceStore = (): StoredStore<string | null> =>
+  sitesByFolder.at(omitMoodleRevision(getFolder(window.location.pathname)));
 
 function toSite(stored: string | null): string | null {
   const parsed = parseCourseSite(stored ?? '');
   return 'site' in parsed ? parsed.site : null;
 }
 
-export const getCourseSite = (): string | null => toSite(readChoice());
+export const getCourseSite = (): string | null => toSite(getChoiceStore().read());
 
 /**
  * Until this folder has a choice, lists the sites of the host's other folders, and the one that
  * version 0.5 stored for all of them. Links already lead to this folder, so it is left out.
  */
 export function listOfferedSites(): readonly string[] {
-  if (readChoice() !== null) return [];
+  if (getChoiceStore().read() !== null) return [];
   const stored = [
-    readLocalStorage('courseSite'),
-    ...listLocalStorage('courseSite.').map((folder) => readLocalStorage(`courseSite.${folder}`)),
+    createStoredText('courseSite', 'browser').read(),
+    ...sitesByFolder.ids().map((folder) => sitesByFolder.at(folder).read()),
   ];
   const withoutIndex = (url: string): string => url.replace(/\/index\.html$/, '/');
   const here = withoutIndex(toBaseUrl(window.location.href));
@@ -93,12 +88,8 @@ export function listOfferedSites(): readonly string[] {
   );
 }
 
-/** An empty `site` removes it. Returns false if the choice lasts only until a reload. */
-export function setCourseSite(site: string): boolean {
-  unstoredSite = writeLocalStorage(getStorageKey(), site) ? null : site;
-  for (const listener of listeners) listener();
-  return unstoredSite === null;
-}
+/** An empty `site` removes it. Returns false if the choice lasts only until the tab closes. */
+export const setCourseSite = (site: string): boolean => getChoiceStore().save(site);
 
 export const getShareUrl = (fragment: string): string =>
   (getCourseSite() ?? toBaseUrl(window.location.href)) + fragment;
@@ -109,14 +100,7 @@ export function findReachWarning(): string | null {
   return reach === 'anyone' ? null : LINK_REACH_TEXTS[reach];
 }
 
-function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  const stopWatching = watchOtherTabs('courseSite', listener);
-  return () => {
-    listeners.delete(listener);
-    stopWatching();
-  };
-}
+const subscribe = (listener: () => void): (() => void) => getChoiceStore().subscribe(listener);
 
 export const useCourseSite = (): string | null =>
   useSyncExternalStore(subscribe, getCourseSite, getCourseSite);

@@ -4,8 +4,10 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
-import type { DeclaredLocalKey, DeclaredTabKey } from './browserStorage';
+import type { ValueDeclaration } from './backupRule';
+import type { SessionKey, StorageKey } from './browserStorage';
 import {
+  listLocalStorage,
   readLocalStorage,
   readSessionStorage,
   removeLocalStorage,
@@ -15,34 +17,62 @@ import {
   writeLocalStorage,
   writeSessionStorage,
 } from './browserStorage';
-import { discardUnsavedWork, holdUnsavedWork, readUnsavedWork } from './unsavedWork';
+import {
+  discardUnsavedWork,
+  holdUnsavedWork,
+  isWorkAtRisk,
+  listUnsavedWork,
+  markWorkExported,
+  readUnsavedWork,
+} from './unsavedWork';
 
 type Place =
-  | { readonly lifetime: 'tab'; readonly key: DeclaredTabKey }
-  | { readonly lifetime: 'browser'; readonly key: DeclaredLocalKey };
+  | { readonly lifetime: 'tab'; readonly key: SessionKey }
+  | { readonly lifetime: 'browser'; readonly key: StorageKey };
 
-type Declaration<T> = Place & {
-  /** The value while nothing is stored, or if it is damaged. */
-  readonly initial: T;
-  /** Checks what `format` has parsed, and throws if it is damaged. A zod schema's `parse` fits. */
-  readonly parse: (stored: unknown) => T;
-  /** JSON by default. */
-  readonly format?: { parse(text: string): unknown; stringify(value: T): string };
-  /** For a collection: `save` then takes only the changed items, and other tabs' items stay. */
-  readonly merge?: (known: T, changed: T) => T;
-  /** True for work that the user cannot get back. The page asks before it closes with such work unsaved. */
-  readonly isOnlyCopy?: boolean;
-};
+type Declaration<T> = Place &
+  ValueDeclaration<T> & {
+    /** The value while nothing is stored, or if it is damaged. */
+    readonly initial: T;
+    /** True for work that the user cannot get back. The page asks before it closes with such work unsaved. */
+    readonly isOnlyCopy?: boolean;
+  };
 
 /** `setState` changes only what the page shows, so change the value with `save`. */
 export type StoredStore<T> = StoreApi<T> & {
   readonly declaration: Declaration<T>;
   /** Rereads storage, which another tab may have changed a moment ago. */
   readonly read: () => T;
+  /** Reads what all tabs share, without what only this tab holds. */
+  readonly readShared: () => T;
   /** Returns false if storage refused the value. This tab then holds it, until a later save succeeds. */
-  readonly save: (value: T) => boolean;
+  readonly save: (value: T, isOnlyCopy?: boolean) => boolean;
   readonly clear: () => void;
+  /** True if this tab holds a value that storage refused. */
+  readonly isHeld: () => boolean;
+  /** True if closing the tab would lose the only copy of such a value. */
+  readonly isAtRisk: () => boolean;
+  /** Call when the user has downloaded or copied the value. */
+  readonly markExported: () => void;
+  readonly discardHeld: () => void;
 };
+
+/** The values of one declaration, each under its own ID. */
+export interface StoredFamily<T> {
+  readonly declaration: Declaration<T>;
+  readonly at: (id: string) => StoredStore<T>;
+  /** Includes the values that only this tab holds. */
+  readonly ids: () => readonly string[];
+  /** Calls `listener` when another tab or a restore changes a value. Returns a function that stops it. */
+  readonly watch: (listener: () => void) => () => void;
+}
+
+/** Spread this into the declaration of a text that is stored as it is. */
+export const PLAIN_TEXT = {
+  initial: null as string | null,
+  parse: String as (stored: unknown) => string | null,
+  format: { parse: String, stringify: String },
+} as const;
 
 const AREAS = {
   tab: [readSessionStorage, writeSessionStorage, removeSessionStorage],
@@ -51,9 +81,9 @@ const AREAS = {
 
 const stores = new Map<string, StoredStore<unknown>>();
 
-/** A key always gives the same store, so a key that contains an ID can be declared where it is used. */
+/** A key always gives the same store. */
 export function createStoredStore<T>(declaration: Declaration<T>): StoredStore<T> {
-  const { lifetime, initial, parse, format = JSON, isOnlyCopy = false } = declaration;
+  const { lifetime, initial, parse, format = JSON } = declaration;
   const { merge = (_: T, changed: T) => changed } = declaration;
   // `Place` has matched the key with its area.
   const key = declaration.key as never;
@@ -66,12 +96,13 @@ export function createStoredStore<T>(declaration: Declaration<T>): StoredStore<T
       return initial;
     }
   };
+  const readShared = (): T => decode(readText(key));
   const read = (): T => {
-    const [stored, held] = [decode(readText(key)), readUnsavedWork(key)];
-    return held === null ? stored : merge(stored, decode(held));
+    const held = readUnsavedWork(key);
+    return held === null ? readShared() : merge(readShared(), decode(held));
   };
   const store = createStore(read);
-  const save = (changed: T): boolean => {
+  const save = (changed: T, isOnlyCopy = declaration.isOnlyCopy ?? false): boolean => {
     const value = merge(read(), changed);
     if (isOnlyCopy && lifetime === 'browser') requestPersistentStorage();
     const isSaved = writeText(key, format.stringify(value));
@@ -86,14 +117,46 @@ export function createStoredStore<T>(declaration: Declaration<T>): StoredStore<T
     store.setState(value, true);
     return isSaved;
   };
-  const clear = (): void => {
-    removeText(key);
+  const discardHeld = (): void => {
     discardUnsavedWork(key);
-    store.setState(initial, true);
+    store.setState(read(), true);
   };
-  const stored = Object.assign(store, { declaration, read, save, clear });
+  const stored = Object.assign(store, {
+    declaration,
+    read,
+    readShared,
+    save,
+    discardHeld,
+    clear: (): void => {
+      removeText(key);
+      discardHeld();
+    },
+    isHeld: () => readUnsavedWork(key) !== null,
+    isAtRisk: () => isWorkAtRisk(key),
+    markExported: () => markWorkExported(key),
+  });
   stores.set(key, stored as StoredStore<unknown>);
   return stored;
+}
+
+/** Declares a setting or a note that is one text, and null until it is saved. */
+export const createStoredText = <Lifetime extends Place['lifetime']>(
+  key: Extract<Place, { lifetime: Lifetime }>['key'],
+  lifetime: Lifetime,
+): StoredStore<string | null> =>
+  createStoredStore({ ...PLAIN_TEXT, ...({ key, lifetime } as Place) });
+
+/** The declaration's key ends with a dot, and each value's ID follows it. */
+export function createStoredFamily<T>(
+  declaration: Declaration<T> & { readonly lifetime: 'browser'; readonly key: `${string}.` },
+): StoredFamily<T> {
+  const { key } = declaration;
+  return {
+    declaration,
+    at: (id) => createStoredStore({ ...declaration, key: (key + id) as never }),
+    ids: () => [...new Set([...listLocalStorage(key), ...listUnsavedWork(key)])],
+    watch: (listener) => watchOtherTabs(key, listener),
+  };
 }
 
 /** Keeps every declared store up to date with other tabs, including those that are declared later. */

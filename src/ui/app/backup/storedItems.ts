@@ -16,19 +16,24 @@ import {
   writeGradingItems,
 } from '../../pages/teach/grading/gradingStorage';
 import type { Items } from './backupFile';
-import { findRule } from './backupRules';
+import { findDeclaration } from './declarations';
 import { planRestore } from './planRestore';
 
 const readItems = (keys: readonly string[], read: (key: StorageKey) => string | null): Items =>
   new Map(
-    keys.filter((key) => findRule(key) !== null).map((key) => [key, read(key as StorageKey) ?? '']),
+    keys
+      .filter((key) => findDeclaration(key) !== null)
+      .map((key) => [key, read(key as StorageKey) ?? '']),
   );
 
 /** Includes the work that storage refused, which is when a backup matters most. */
 export function readLocalItems(): Items {
   const stored = readItems(listLocalStorage(''), readLocalStorage);
   const held = readItems(listUnsavedWork(''), readUnsavedWork);
-  return new Map([...stored, ...held, ...planRestore(held, stored, false).writes]);
+  // A stored version that the held one only continues is not worth a copy.
+  const { writes } = planRestore(stored, held);
+  const others = [...stored].filter(([key]) => writes.get(key) !== held.get(key));
+  return new Map([...stored, ...held, ...planRestore(held, new Map(others)).writes]);
 }
 
 export async function readStoredItems(): Promise<{
@@ -40,6 +45,13 @@ export async function readStoredItems(): Promise<{
     items: new Map([...readLocalItems(), ...(grading ?? [])]),
     lacksGrading: grading === null,
   };
+}
+
+/** Chromium gives an exceeded quota no message, and an aborted transaction no error. */
+function explainRefusal(error: Error | null): never {
+  throw new Error(i18next.t('restore.gradingRefused', { name: error?.name ?? 'AbortError' }), {
+    cause: error,
+  });
 }
 
 /** Writes all items, or rejects and leaves storage as it was. */
@@ -55,7 +67,7 @@ export async function writeItems(items: Items): Promise<void> {
         throw new Error(i18next.t('restore.full'));
       before.set(key, previous);
     }
-    if (grading.length > 0) await writeGradingItems(grading);
+    if (grading.length > 0) await writeGradingItems(grading).catch(explainRefusal);
   } catch (error) {
     // In reverse, each step returns to a size that has fit before.
     for (const [key, previous] of [...before].toReversed())

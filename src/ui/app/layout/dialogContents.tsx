@@ -41,7 +41,6 @@ function createLazyDialog<Name extends string>(
 
 const { otherDialogs } = loaders;
 const loadProgressDialogs = () => import('../../pages/learn/study/ProgressDialogs');
-const loadBackupDialogs = () => import('../backup/BackupDialogs');
 const ExerciseDialog = createLazyDialog(loaders.exercise, 'ExerciseDialog');
 const WhatIfDialog = createLazyComponent(async () => (await otherDialogs()).WhatIfDialog);
 const UnappliedCodeWarning = createLazyDialog(loadProgramEditor, 'UnappliedCodeWarning');
@@ -68,8 +67,8 @@ export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
   ),
   transfer: createLazyDialog(loadProgressDialogs, 'TransferDialog'),
   merge: createLazyDialog(loadProgressDialogs, 'MergeDialog'),
-  backup: createLazyDialog(loadBackupDialogs, 'BackupDialog'),
-  restore: createLazyDialog(loadBackupDialogs, 'RestoreDialog'),
+  backup: createLazyDialog(() => import('../backup/BackupDialog'), 'BackupDialog'),
+  restore: createLazyDialog(() => import('../backup/RestoreDialog'), 'RestoreDialog'),
   scorm: createLazyDialog(
     () => import('../../pages/teach/publishing/ScormExportDialog'),
     'ScormExportDialog',

@@ -3,7 +3,7 @@
  * and comparisons, and reopens afterward unless the user has closed it.
  */
 import { getPageWidthAdjustedForTextSize, isSmallPage } from '../../lib/pageWidth';
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import { createStoredText } from '../../lib/storedStore';
 import type { App } from '../../state/context/appContext';
 
 /** On narrower pages the inspector would leave too little room for the cluster view. */
@@ -22,10 +22,12 @@ function hasRoomForInspector({ guide, mode }: App): boolean {
   );
 }
 
+const choiceStore = createStoredText('inspector', 'browser');
+
 /** Opens or closes the default panel, unless the user has chosen a panel. */
 function updateDefaultPanel(app: App): void {
   const { stores } = app;
-  const isWanted = hasRoomForInspector(app) && readLocalStorage('inspector') !== 'closed';
+  const isWanted = hasRoomForInspector(app) && choiceStore.read() !== 'closed';
   const next = isWanted ? 'overview' : null;
   const { panel, defaultPanel } = stores.view.getState();
   if (next === defaultPanel) return;
@@ -46,7 +48,7 @@ export function initDefaultPanel(app: App): void {
  * for later visits.
  */
 export function setInspectorOpen(app: App, isOpen: boolean): void {
-  if (hasRoomForInspector(app)) writeLocalStorage('inspector', isOpen ? 'open' : 'closed');
+  if (hasRoomForInspector(app)) choiceStore.save(isOpen ? 'open' : 'closed');
   updateDefaultPanel(app);
   app.stores.view.setState({ panel: isOpen ? 'overview' : null });
 }

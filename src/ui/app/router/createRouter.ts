@@ -1,10 +1,7 @@
 /** Decides which page is shown, and keeps it and the browser's history in agreement. */
 import { createStore } from 'zustand/vanilla';
-import {
-  readLocalStorage,
-  readSessionStorage,
-  takeUrlFragmentForReload,
-} from '../../lib/browserStorage';
+import { readSessionStorage, takeUrlFragmentForReload } from '../../lib/browserStorage';
+import { readStoredWork } from './storedWork';
 import { savedPage } from '../../lib/detectHosting';
 import { prefersReducedMotion } from '../../lib/reducedMotion';
 import type { IndexView, Route } from '../../lib/route';
@@ -315,9 +312,9 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
       // A run's entry can be added after a dialog has opened over the run.
       if (request[0] === 'push' && pageStore.getState().dialog) coverEntry();
     },
-    hasWork: () => shownUrl !== null || readLocalStorage('work') !== null,
+    hasWork: () => shownUrl !== null || readStoredWork() !== null,
     keepWork: async () => {
-      const work = readLocalStorage('work');
+      const work = readStoredWork();
       if (shownUrl !== null) {
         if (!isAtShownUrl()) writePageUrl('replace', shownUrl);
         show(shown.getState(), undefined, pageStore.getState().index);

@@ -5,7 +5,7 @@ import type { App } from '../../state/context/appContext';
 import { getCurrentPage } from '../../state/context/currentMode';
 import { pendingTyping } from '../../state/drafts/pendingTyping';
 import { isLessonMode } from '../../state/modes/modeTransitions';
-import { createWorkWriter } from '../../state/persistence/storedWork';
+import { createWorkWriter } from './storedWork';
 import type { UrlSync } from '../../state/player/urlSync';
 import { createUrlSync } from '../../state/player/urlSync';
 import { linkedAssignmentStore, selectedLabStore } from '../../state/programs/assignmentLink';

@@ -5,7 +5,6 @@ import { scoreSubmission } from '../../../grading/homework/scoreSubmission';
 import { createStudentInstance, listGradeColumns } from '../../../grading/homework/studentInstance';
 import { encodeSubmissionLink } from '../../../lessons/submission';
 import { sumPoints } from '../../../lessons/sumPoints';
-import { writeLocalStorage } from '../../lib/browserStorage';
 import { requireValue } from '../../lib/labels/formatProblems';
 import { homeworkStore, loadStudentWork, reloadWork } from '../../state/stores/homeworkStore';
 import {
@@ -30,7 +29,7 @@ export async function createPlayer({
   const { work = {}, at: start = 0 } = (saved ?? {}) as { work?: object; at?: number };
   let at = start;
   loadStudentWork(lesson, student);
-  writeLocalStorage(homeworkStore.getState().storageKey!, JSON.stringify(work));
+  homeworkStore.getState().stored!.save({ ...work });
   reloadWork();
   homeworkStore.subscribe(onChange);
   getLessonStore(app).subscribe(({ active }) => {

@@ -3,7 +3,7 @@
  * failed. It shows a link to the last run so that the user can save it before retrying.
  */
 import i18next from 'i18next';
-import { readLocalStorage } from '../../lib/browserStorage';
+import { readStoredWork } from '../router/storedWork';
 
 export function showStartupError(error: unknown): void {
   const screen = document.createElement('section');
@@ -22,8 +22,7 @@ export function showStartupError(error: unknown): void {
   };
   appendElement('h1', i18next.t('crash.title'));
   appendElement('p', error instanceof Error ? error.message : String(error));
-  const savedFragment =
-    window.location.hash.length > 1 ? window.location.hash : readLocalStorage('work');
+  const savedFragment = window.location.hash.length > 1 ? window.location.hash : readStoredWork();
   if (savedFragment !== null) {
     appendElement('p', i18next.t('crash.boot'));
     appendElement('code', new URL(savedFragment, window.location.href).href);

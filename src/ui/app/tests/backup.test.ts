@@ -1,12 +1,13 @@
 /** Tests the backup's file, its merging, and that a failed restore changes nothing. Browser tests cover IndexedDB. */
 import { beforeAll, describe, expect, it } from 'vitest';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
-import { saveOrHoldWork } from '../../lib/unsavedWork';
 import { offerBackupFile } from '../../state/persistence/offerBackupFile';
+import { scenarioStorage } from '../../state/drafts/scenarioStorage';
+import { resultsStore } from '../../state/review/questionResults';
 import { initPageTranslations } from '../startup/i18nSetup';
 import type { Items } from '../backup/backupFile';
 import { formatBackup, readBackup } from '../backup/backupFile';
-import { planRestore } from '../backup/planRestore';
+import { nameItem, planRestore } from '../backup/planRestore';
 import { readLocalItems, writeItems } from '../backup/storedItems';
 
 const browser = installFakeBrowser();
@@ -20,13 +21,8 @@ const toItems = (values: Record<string, unknown>): Items =>
     ]),
   );
 
-const draft = (seen: object, body: string): string =>
-  `${JSON.stringify({ form: 1, title: 'Demo', atMs: 1, seen })}\n${body}`;
-const mark = (id: string, note: string) => ({
-  student: { account: '', email: '', id, file: '' },
-  note,
-  flags: [],
-});
+const draft = (seen: object, comment: string): string =>
+  `${JSON.stringify({ form: 1, title: 'Demo', atMs: Date.UTC(2026, 4, 15, 12), seen })}\n${JSON.stringify({ name: 'Demo', comment })}`;
 
 describe('the file', () => {
   const items = toItems({ 'scenario.a': draft({ x: 1 }, 'Zoë'), 'passed.bully': 'true' });
@@ -45,20 +41,21 @@ describe('the file', () => {
           'passed.bully',
           'scenario.a',
           'checksum',
+          'checksums',
           'conclaveBackup',
         ]),
     ],
   ])('is read %s', async (_, change) => {
     const file = await edit(change);
     expect(await offerBackupFile(file)).toBe(true);
-    expect(await readBackup(file)).toEqual({ ok: true, value: items });
+    expect(await readBackup(file)).toEqual({
+      ok: true,
+      value: { items, damaged: new Map(), missing: 0, isVerified: true },
+    });
   });
 
   it.each<[string, (text: string) => BlobPart]>([
-    ['incomplete or not valid JSON', (text) => text.slice(0, -20)],
-    ['do not match its checksum', (text) => text.replace('Zoë', 'Zoe')],
-    ['"items.passed.bully" is missing or invalid', (text) => text.replace('"true"', 'true')],
-    ['"conclaveBackup" is missing or invalid', (text) => text.replace(': 1,', ': "1",')],
+    ['none of its items is intact', (text) => text.slice(0, text.indexOf('Zoë'))],
     ['has version 2', () => '{"conclaveBackup":2}'],
     ['larger than 100 MiB', (text) => text.padEnd(100 * 1024 * 1024 + 1)],
   ])('is refused with "%s"', async (message, change) => {
@@ -68,6 +65,47 @@ describe('the file', () => {
       ok: false,
       problems: [{ problem: expect.stringContaining(message) }],
     });
+  });
+
+  const read = async (file: Blob) => {
+    const result = await readBackup(file);
+    if (!result.ok) throw new Error(result.problems[0].problem);
+    return result.value;
+  };
+
+  it('keeps the other items if any one byte of an item is damaged', async () => {
+    const bytes = Buffer.from(await formatBackup(items).arrayBuffer());
+    const start = bytes.indexOf('"scenario.a"');
+    for (let at = start; at < bytes.indexOf(',\n', start); at++)
+      for (const byte of [0x22, 0x5c, 0x7d, 0x0a, 0x51, 0xff].filter((one) => one !== bytes[at])) {
+        const backup = await read(new Blob([Buffer.from(bytes).fill(byte, at, at + 1)]));
+        const where = `${byte} at ${at}`;
+        expect(backup.items.get('passed.bully'), where).toBe('true');
+        // Some damage, such as a brace in place of a space, leaves the item whole.
+        if (backup.items.has('scenario.a')) expect(backup.items, where).toEqual(items);
+        else expect(backup.damaged.size + backup.missing, where).toBeGreaterThan(0);
+      }
+  });
+
+  it.each(['Zoe', 'Zo"'])('names the item in which Zoë became %s', async (changed) => {
+    const { damaged } = await read(await edit((text) => text.replace('Zoë', changed)));
+    expect([...damaged.keys()].map((key) => nameItem(key, damaged))).toEqual(['Demo']);
+  });
+
+  it('counts the items that a file which is cut off lacks', async () => {
+    const backup = await read(await edit((text) => text.slice(0, text.indexOf('"passed'))));
+    expect([[...backup.items.keys()], backup.missing]).toEqual([['scenario.a'], 1]);
+  });
+
+  it('offers a damaged file that has only one checksum, and says that it is unverified', async () => {
+    const change = (text: string) => text.replace(/.*"checksums".*\n/, '');
+    expect(await read(await edit(change))).toMatchObject({ items, isVerified: true });
+    const backup = await read(await edit((text) => change(text).replace('Zoë', 'Zo"')));
+    expect([...backup.items.keys(), ...backup.damaged.keys(), backup.isVerified]).toEqual([
+      'passed.bully',
+      'scenario.a',
+      false,
+    ]);
   });
 
   it('is not mistaken for a scenario that mentions it', async () => {
@@ -80,101 +118,100 @@ describe('the file', () => {
 });
 
 describe('restoring', () => {
-  const [a, b] = [
-    { id: 'a', at: 1 },
-    { id: 'b', at: 2 },
-  ];
-  const upload = (path: string) => ({
-    names: [path],
-    files: [{ path, content: { base64url: 'QQ' } }],
-  });
+  const restore = (own: Record<string, unknown>, offered: Record<string, unknown>) => {
+    const [stored, backup] = [toItems(own), toItems(offered)];
+    const plan = planRestore(stored, backup);
+    const after = new Map([...stored, ...plan.writes]);
+    expect(planRestore(after, backup).writes.size, 'a second time').toBe(0);
+    return { ...plan, after };
+  };
 
-  it.each<[string, unknown, unknown, string | undefined, unknown[]]>([
-    [
-      'scenario.a',
-      draft({ x: 2 }, 'new'),
-      draft({ x: 1 }, 'old'),
-      undefined,
-      [draft({ x: 2 }, 'new')],
-    ],
+  it.each<[string, unknown, unknown, string | undefined, unknown]>([
     [
       'scenario.a',
       draft({ x: 1 }, 'old'),
       draft({ x: 2 }, 'new'),
       'updated',
-      [draft({ x: 2 }, 'new')],
+      draft({ x: 2 }, 'new'),
     ],
     [
-      'lesson.a',
-      draft({ x: 2 }, 'own'),
-      draft({ x: 1, y: 1 }, 'other'),
-      'copy',
-      [draft({ x: 2 }, 'own'), draft({ x: 1, y: 1 }, 'other')],
-    ],
-    [
-      'lesson.a',
-      'damaged',
-      draft({ x: 1 }, 'whole'),
-      'copy',
-      ['damaged', draft({ x: 1 }, 'whole')],
-    ],
-    [
-      'program.a',
-      { source: 'own' },
-      { source: 'other' },
-      'copy',
-      [{ source: 'own' }, { source: 'other' }],
-    ],
-    [
-      'program.a',
-      { source: '', editedAt: 1 },
-      { source: '', editedAt: 2 },
+      'scenario.a',
+      draft({ x: 2 }, 'same'),
+      draft({ y: 1 }, 'same'),
       undefined,
-      [{ source: '', editedAt: 1 }],
+      draft({ x: 2 }, 'same'),
     ],
-    ['homework.a\ns1', { x: 1, y: 1 }, { y: 2, z: 2 }, 'conflict', [{ z: 2, x: 1, y: 1 }]],
     [
-      'marks.a',
-      [mark('s1', 'own')],
-      [mark('s1', 'other'), mark('s2', '')],
-      'conflict',
-      [[mark('s2', ''), mark('s1', 'own')]],
+      'scenario.a',
+      draft({ x: 1 }, 'old'),
+      `${draft({ x: 2 }, 'new')}}`,
+      'unreadable',
+      draft({ x: 1 }, 'old'),
     ],
-    ['marks.a', [mark('s1', 'own')], [null], 'unreadable', [[mark('s1', 'own')]]],
+    ['homework.a\ns1', { x: {} }, { y: {} }, 'updated', { x: {}, y: {} }],
     [
-      'uploads.a',
-      [upload('a')],
-      [upload('a'), upload('b')],
+      'homework.a\ns1\nprofile',
+      { name: 'A', at: 1 },
+      { name: 'B', at: 3 },
       'updated',
-      [[upload('b'), upload('a')]],
+      { name: 'A', at: 3 },
     ],
-    ['text.a', '"own"', '"other"', 'updated', ['"own\\nother"']],
-    ['variants.a\nb', 'own', 'other', 'conflict', ['own']],
-    ['lessons', [a], [b], 'updated', [[b, a]]],
-    ['lessons', [a, b], [b], undefined, [[a, b]]],
-    ['lessons', '[{', [b], 'conflict', ['[{']],
+    ['homework.a\ns1', '{"x":', { y: {} }, undefined, { y: {} }],
+    ['homework.a\ns1', { x: {} }, [null], 'unreadable', { x: {} }],
     [
       'results',
       { a: [true, 5], b: [true, 5] },
       { a: [false, 4], b: [false, 6] },
       'updated',
-      [{ a: [true, 5], b: [false, 6] }],
+      { a: [true, 5], b: [false, 6] },
     ],
-    ['ownHomework', 'a', 'b', 'updated', ['a\nb']],
-    ['courseSite', 'own', 'other', 'unreadable', ['own']],
+    ['ownHomework', 'a', 'b', 'updated', 'a\nb'],
+    ['courseSite', 'own', 'other', 'unreadable', 'own'],
   ])('merges %j: %j and %j', (key, own, offered, outcome, expected) => {
-    const [stored, backup] = [toItems({ [key]: own }), toItems({ [key]: offered })];
-    const { writes, outcomes } = planRestore(stored, backup, false);
-    const after = new Map([...stored, ...writes]);
+    const { outcomes, after } = restore({ [key]: own }, { [key]: offered });
     expect(outcomes.get(key)).toBe(outcome);
-    expect([...after.values()]).toEqual([...toItems({ ...expected } as never).values()]);
-    expect(planRestore(after, backup, false).writes.size, 'a second time').toBe(0);
+    expect(after).toEqual(toItems({ [key]: expected }));
   });
 
-  it("replaces only the parts that differ, if the user prefers the backup's", () => {
-    const stored = toItems({ 'homework.a': { x: 1, y: 1 } });
-    const { writes } = planRestore(stored, toItems({ 'homework.a': { y: 2 } }), true);
-    expect(writes).toEqual(toItems({ 'homework.a': { x: 1, y: 2 } }));
+  it.each([
+    ['older', draft({ x: 2 }, 'own'), draft({ x: 1 }, 'other')],
+    ['edited elsewhere', draft({ x: 2 }, 'own'), draft({ x: 1, y: 1 }, 'other')],
+    ['intact', 'damaged', draft({ x: 1 }, 'other')],
+  ])('offers a demo that is %s as a copy, under a name of its own', (_, own, offered) => {
+    const { copies, after } = restore({ 'scenario.a': own }, { 'scenario.a': offered });
+    const [[key, copy]] = copies;
+    expect([...after.values()]).toEqual([own, copy]);
+    expect(nameItem(key, copies)).toMatch(/^Demo \(version of May 1\d, 2026, /);
+    expect(JSON.parse(copy.split('\n')[1])).toEqual({
+      name: nameItem(key, copies),
+      comment: 'other',
+    });
+    const [stored, backup] = [own, offered].map((text) => toItems({ 'scenario.a': text }));
+    expect(planRestore(stored, backup, new Map([[key, 'own']])).writes.size).toBe(0);
+  });
+
+  it('shows both answers of each conflict, suggests the later one, and keeps what the user picks', () => {
+    const answer = (value: number, changedAtMs: number) => ({
+      response: { type: 'number', value },
+      changedAtMs,
+    });
+    const key = 'homework.seed\ns1';
+    const profile = { [`${key}\nprofile`]: { name: 'Zoë', title: 'Week 2' } };
+    const stored = toItems({
+      [key]: { 'h Count': answer(4, 1), 'h Rounds': answer(2, 9), 'h Same': answer(7, 1) },
+    });
+    const backup = toItems({
+      [key]: { 'h Count': answer(5, 2), 'h Rounds': answer(3, 8), 'h Same': answer(7, 1) },
+      ...profile,
+    });
+    const { conflicts } = planRestore(stored, backup);
+    expect(nameItem(key, backup)).toBe('Zoë (s1), Week 2');
+    expect(conflicts.map((one) => [one.label, one.own[0], one.offered[0], one.suggested])).toEqual([
+      ['Count', '4', '5', 'offered'],
+      ['Rounds', '2', '3', 'own'],
+    ]);
+    const { writes } = planRestore(stored, backup, new Map([[conflicts[1].id, 'offered']]));
+    expect(writes.get(key)).toBe(backup.get(key));
   });
 
   it.each([
@@ -186,18 +223,18 @@ describe('restoring', () => {
     browser.local.capacity = 5;
     await expect(
       writeItems(toItems({ lessons: '[1]', 'passed.a': 'true', ...last })),
-    ).rejects.toThrow(/full|indexedDB/);
+    ).rejects.toThrow(/storage (is full|has no room)/);
     expect(Object.entries(browser.local)).toEqual([['conclave.lessons', '[]']]);
   });
 });
 
 it('includes the work that full storage refused, and no settings', () => {
   browser.local.setItem('conclave.theme', 'night');
-  saveOrHoldWork('results', '{"a":[true,1]}', true);
-  saveOrHoldWork('scenario.a', draft({ x: 1 }, 'old'), true);
+  resultsStore.save(new Map([['a', [true, 1]]]));
+  scenarioStorage.set('a', draft({ x: 1 }, 'old'), true);
   browser.local.capacity = 0;
-  saveOrHoldWork('results', '{"b":[true,2]}', true);
-  saveOrHoldWork('scenario.a', draft({ x: 2 }, 'new'), true);
+  resultsStore.save(new Map([['b', [true, 2]]]));
+  scenarioStorage.set('a', draft({ x: 2 }, 'new'), true);
   expect(readLocalItems()).toEqual(
     toItems({ results: { b: [true, 2], a: [true, 1] }, 'scenario.a': draft({ x: 2 }, 'new') }),
   );

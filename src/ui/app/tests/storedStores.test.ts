@@ -8,7 +8,6 @@ import { answerDraftStore } from '../../features/lesson/player/answerDrafts';
 import { interruptedQuizStore } from '../../features/quiz/interruptedQuiz';
 import { latestTestStore } from '../../state/review/latestTest';
 import { attemptStore } from '../../features/lesson/exercise/attemptStore';
-import type { DeclaredLocalKey, DeclaredTabKey } from '../../lib/browserStorage';
 import type { StoredStore } from '../../lib/storedStore';
 import { followStoredStores } from '../../lib/storedStore';
 import type { FakeStorage } from '../../lib/testing/fakeBrowser';
@@ -30,11 +29,9 @@ const example = <T>(store: StoredStore<T>, first: T, second: T) => ({
   second: second as unknown,
 });
 
-type Name<Key> = Key extends `${infer Start}.${string}` ? Start : Key;
-
 const TEST_PLAN = { stage: 'test', seed: '1', keys: ['practice bully OK messages'] } as const;
 
-const EXAMPLES: Record<Name<DeclaredLocalKey | DeclaredTabKey>, ReturnType<typeof example>> = {
+const EXAMPLES: Record<string, ReturnType<typeof example>> = {
   answerDrafts: example(
     answerDraftStore,
     { 1: { type: 'number', value: 4 } },

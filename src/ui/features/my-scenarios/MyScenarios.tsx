@@ -11,11 +11,7 @@ import { formatDay } from '../../lib/labels/formatDay';
 import { useApp } from '../../state/context/appContext';
 import { useDraftChanges } from '../../state/drafts/browserDrafts';
 import type { ScenarioSummary } from '../../state/drafts/scenarioStorage';
-import {
-  isHeldInTab,
-  listScenarios,
-  SCENARIO_KEY_PREFIX,
-} from '../../state/drafts/scenarioStorage';
+import { isHeldInTab, listScenarios, scenarioStorage } from '../../state/drafts/scenarioStorage';
 import { DrawnThumbnail } from '../thumbnails/Thumbnail';
 import { openSavedScenario, SCENARIO_ACTIONS } from './scenarioActions';
 import './myScenarios.css';
@@ -33,7 +29,7 @@ export function MyScenarios({ heading: Heading, query = '' }: Props): ReactNode 
   const titleId = useId();
   const title = useRef<HTMLHeadingElement>(null);
   const [showsAll, setShowsAll] = useState(false);
-  useDraftChanges(SCENARIO_KEY_PREFIX);
+  useDraftChanges(scenarioStorage);
   const { covers, damaged } = listScenarios();
   const words = query.toLowerCase().split(/\s+/);
   const found = covers.filter((one) =>

@@ -12,7 +12,7 @@ import { useApp } from '../../state/context/appContext';
 import { annotateRun } from '../../state/drafts/annotateRun';
 import { useDraftChanges } from '../../state/drafts/browserDrafts';
 import { getSaveStatus, saveAsFile } from '../../state/drafts/scenarioAutosave';
-import { SCENARIO_KEY_PREFIX } from '../../state/drafts/scenarioStorage';
+import { scenarioStorage } from '../../state/drafts/scenarioStorage';
 import { CommentsToCheck } from '../comments/CommentsToCheck';
 import type { NameFieldExit } from './nameWriter';
 import { createNameWriter } from './nameWriter';
@@ -76,7 +76,7 @@ export function SaveStatus(): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { session, stores } = app;
-  useDraftChanges(SCENARIO_KEY_PREFIX);
+  useDraftChanges(scenarioStorage);
   useStore(stores.player, () => session.scenario);
   const savedAs = useStore(stores.player, () => session.savedAs);
   const status = savedAs === null ? 'copy' : getSaveStatus(savedAs);

@@ -1,15 +1,12 @@
 /** What can be done with an entry of My scenarios. */
+import { formatCopyName } from '../../state/drafts/browserDrafts';
 import { parseJson } from '../../../scenario/parsing/parseJsonText';
 import { generateRandomId } from '../../lib/randomId';
 import { closeDialogAndFocusCaption } from '../../state/actions/closeDialog';
 import type { App } from '../../state/context/appContext';
 import { readEntry, writeEntry } from '../../state/drafts/draftEntries';
 import { retrySaving } from '../../state/drafts/scenarioAutosave';
-import {
-  deleteScenario,
-  formatCopyName,
-  scenarioStorage,
-} from '../../state/drafts/scenarioStorage';
+import { deleteScenario, scenarioStorage } from '../../state/drafts/scenarioStorage';
 import { loadRunLink } from '../../state/persistence/openRuns';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { showNotice } from '../../state/stores/noticeStore';
@@ -34,7 +31,7 @@ function duplicate(_app: App, id: string): void {
   const entry = readEntry(scenarioStorage, id);
   const file = entry && parseJson(entry.body);
   if (!entry || !file?.ok) return reportGone();
-  const name = formatCopyName(entry.header.title);
+  const name = formatCopyName('mine.copyName', entry.header.title);
   const header = { ...entry.header, id: generateRandomId(), title: name, atMs: Date.now() };
   writeEntry(scenarioStorage, header, JSON.stringify({ ...(file.value as object), name }), true);
 }

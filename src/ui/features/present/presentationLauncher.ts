@@ -2,9 +2,8 @@
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
-import { readPresentationState } from '../../lib/browserStorage';
 import { openNotesWindow } from './notesWindow';
-import { isPresenting } from '../../state/stores/presentationStore';
+import { interruptedPresentationStore, isPresenting } from '../../state/stores/presentationStore';
 
 export const loadPresentationMode = () => import('./PresentationToolbar');
 export const LazyPresentationToolbar = createLazyComponent(
@@ -36,6 +35,6 @@ export function launchPresenterNotes(app: App): void {
 
 /** Resumes a presentation that was interrupted by a page reload. */
 export async function restorePresentationIfSaved(app: App): Promise<void> {
-  if (readPresentationState() !== null)
+  if (interruptedPresentationStore.read() !== null)
     await withPresentationModule((module) => module.restorePresentation(app));
 }

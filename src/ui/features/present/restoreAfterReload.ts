@@ -5,9 +5,9 @@ import { openLesson } from '../lesson/control/lessonController';
 import { openLessonInstance } from '../lesson/control/openLessonInstance';
 import type { LessonInstance } from '../../state/stores/lessonStore';
 import { getLessonAsWritten, getLessonStore } from '../../state/stores/lessonStore';
+import { interruptedPresentationStore } from '../../state/stores/presentationStore';
 import { isPractice, isStudentHomework } from '../lesson/control/sceneDisplayRules';
 import type { FirstAnswerCorrectness, SceneResponses } from '../../state/stores/lessonProgress';
-import { savePresentationState, readPresentationState } from '../../lib/browserStorage';
 import { getNavigationType } from '../../lib/navigationType';
 import type { PresenterConnection } from './presenterWindowConnection';
 import { startBroadcastingNotes, getPresenterConnection } from './presenterWindowConnection';
@@ -59,15 +59,16 @@ export function savePresentationOnPageHide({ router }: App): void {
             }),
           };
     const saved: SavedPresentation = { present, sharing, lesson };
-    savePresentationState(present || sharing !== null ? JSON.stringify(saved) : null);
+    if (present || sharing !== null) interruptedPresentationStore.save(JSON.stringify(saved));
+    else interruptedPresentationStore.clear();
   });
 }
 
 /** Resolves when the page is ready to be shown. */
 export async function restorePresentation({ router }: App): Promise<void> {
   const app = router.apps.learn;
-  const text = readPresentationState();
-  savePresentationState(null);
+  const text = interruptedPresentationStore.read();
+  interruptedPresentationStore.clear();
   if (text === null || getNavigationType() === 'navigate') return;
   savePresentationOnPageHide(app);
   const { present, sharing, lesson } = JSON.parse(text) as SavedPresentation;

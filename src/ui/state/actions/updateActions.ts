@@ -5,7 +5,7 @@
  */
 import { offlineTexts } from '../../../i18n/en/offline';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { readSessionStorage, writeSessionStorage } from '../../lib/browserStorage';
+import { createStoredText } from '../../lib/storedStore';
 import { isScormPackage } from '../../lib/detectHosting';
 import { findEntryScript } from '../../lib/offline/entryScript';
 import { findOwnEntryScript } from '../../lib/offline/serviceWorkerSupport';
@@ -40,7 +40,8 @@ export async function reloadIfOutdated(): Promise<void> {
   const own = await findOutdatedScript();
   if (own === null) return;
   // A slow host can make the reload bring the same version again, which must not start a loop.
-  const mayReload = window.location.href === href && readSessionStorage('outdated') !== own;
-  if (mayReload && writeSessionStorage('outdated', own)) window.location.reload();
+  const outdated = createStoredText('outdated', 'tab');
+  const mayReload = window.location.href === href && outdated.read() !== own;
+  if (mayReload && outdated.save(own)) window.location.reload();
   else showUpdateNotice();
 }

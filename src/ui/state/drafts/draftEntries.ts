@@ -13,6 +13,7 @@ export interface DraftStorage {
    * holds the text as unsaved work.
    */
   set(id: string, text: string, isOnlyCopy: boolean): boolean;
+  /** Also discards what this tab holds. */
   remove(id: string): void;
   readonly getUnsaved: (id: string) => string | null;
   discardUnsaved(id: string): void;
@@ -62,7 +63,7 @@ function isVersionVector(value: unknown): value is VersionVector {
  * Parses the first line of an entry. Returns null if it is corrupt or was written by a newer
  * Conclave.
  */
-export function parseHeader(id: string, text: string): ParsedHeader | null {
+function parseHeader(id: string, text: string): ParsedHeader | null {
   let found: unknown;
   try {
     found = JSON.parse(text.slice(0, Math.max(0, text.indexOf('\n'))));
@@ -75,26 +76,30 @@ export function parseHeader(id: string, text: string): ParsedHeader | null {
   return form === FORMAT_VERSION && isValid ? { ...others, id, title, atMs, seen } : null;
 }
 
-/** Prefers this tab's unsaved version. Returns null if the entry is missing or unreadable. */
-export function readEntry(
-  storage: DraftStorage,
-  id: string,
-): { readonly header: ParsedHeader; readonly body: string } | null {
-  const text = storage.getUnsaved(id) ?? storage.get(id) ?? '';
+interface Entry {
+  readonly header: ParsedHeader;
+  readonly body: string;
+}
+
+export function parseEntry(id: string, text: string): Entry | null {
   const header = parseHeader(id, text);
   return header && { header, body: text.slice(text.indexOf('\n') + 1) };
 }
 
+export const formatEntry = ({ id: _, ...header }: ParsedHeader, body: string): string =>
+  `${JSON.stringify({ form: FORMAT_VERSION, ...header })}\n${body}`;
+
+/** Prefers this tab's unsaved version. Returns null if the entry is missing or unreadable. */
+export const readEntry = (storage: DraftStorage, id: string): Entry | null =>
+  parseEntry(id, storage.getUnsaved(id) ?? storage.get(id) ?? '');
+
 /** Returns false if the storage rejects the write. */
-export function writeEntry(
+export const writeEntry = (
   storage: DraftStorage,
-  { id, ...header }: ParsedHeader,
+  header: ParsedHeader,
   body: string,
   isOnlyCopy: boolean,
-): boolean {
-  const firstLine = JSON.stringify({ form: FORMAT_VERSION, ...header });
-  return storage.set(id, `${firstLine}\n${body}`, isOnlyCopy);
-}
+): boolean => storage.set(header.id, formatEntry(header, body), isOnlyCopy);
 
 /** Returns the summaries of all drafts, newest first, and the IDs of unreadable entries, which stay in storage. */
 export function listEntries<Summary extends DraftHeader>(
@@ -110,11 +115,6 @@ export function listEntries<Summary extends DraftHeader>(
     else found.push(summary);
   }
   return { covers: found.sort((a, b) => b.atMs - a.atMs), damaged };
-}
-
-export function deleteDraft(storage: DraftStorage, id: string): void {
-  storage.remove(id);
-  storage.discardUnsaved(id);
 }
 
 /**

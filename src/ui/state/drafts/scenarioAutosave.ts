@@ -9,19 +9,16 @@ import { stringifySorted } from '../../../scenario/schema/canonicalKeyOrder';
 import type { Scenario } from '../../../scenario/types';
 import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { SavedAs, Session } from '../../../session/types';
-import { watchOtherTabs } from '../../lib/browserStorage';
 import { generateRandomId } from '../../lib/randomId';
-import { markWorkExported } from '../../lib/unsavedWork';
 import type { App } from '../context/appContext';
 import { showNotice } from '../stores/noticeStore';
+import { formatCopyName } from './browserDrafts';
 import type { VersionVector } from './draftEntries';
-import { compareWithStoredVersion, deleteDraft, readEntry } from './draftEntries';
+import { compareWithStoredVersion, readEntry } from './draftEntries';
 import {
-  formatCopyName,
   isBehindHeldVersion,
   isHeldInTab,
   isOutdated,
-  SCENARIO_KEY_PREFIX,
   scenarioStorage,
   writeScenario,
 } from './scenarioStorage';
@@ -42,7 +39,7 @@ const getVersion = (savedAs: SavedAs) => ({ id: savedAs.id, seen: bases.get(save
 /** With the file, closing the tab loses nothing, so the browser no longer asks first. */
 export function saveAsFile({ session: { savedAs }, runAccess }: App): void {
   runAccess.saveFile();
-  if (savedAs !== null) markWorkExported(`${SCENARIO_KEY_PREFIX}${savedAs.id}`);
+  if (savedAs !== null) scenarioStorage.family.at(savedAs.id).markExported();
 }
 
 /** With `isForced`, also writes a run that has not changed. */
@@ -65,7 +62,7 @@ function save(app: App, isForced: boolean): void {
   if (!isBehindHeldVersion(version)) scenarioStorage.discardUnsaved(savedAs.id);
   savedAs.id = generateRandomId();
   bases.delete(savedAs);
-  const name = formatCopyName(scenario.name ?? '');
+  const name = formatCopyName('mine.copyName', scenario.name ?? '');
   app.controls.annotate({ name });
   showNotice({ key: 'mine.savedAsCopy', values: { name }, tone: 'watch', way: null });
 }
@@ -85,7 +82,7 @@ export function retrySaving(app: App): void {
 function undoSaving(savedAs: SavedAs): void {
   const version = getVersion(savedAs);
   if (isOutdated(version)) return;
-  deleteDraft(scenarioStorage, savedAs.id);
+  scenarioStorage.remove(savedAs.id);
   bases.set(savedAs, { seen: version.seen, run: '' });
 }
 
@@ -114,7 +111,7 @@ export function startAutosave(app: App): void {
       if (savedAs !== null) simulateWholeDemo(session);
       save(app, false);
     });
-    watchOtherTabs(SCENARIO_KEY_PREFIX, () => retrySaving(app));
+    scenarioStorage.family.watch(() => retrySaving(app));
   }
   save(app, false);
 }

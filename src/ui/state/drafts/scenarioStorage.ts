@@ -1,8 +1,6 @@
 /** The entries of My scenarios. The body of each is a scenario file. */
-import i18next from 'i18next';
 import { myScenariosTexts } from '../../../i18n/en/simulate/myScenarios';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { MAX_LABEL_CODE_POINTS } from '../../../scenario/limits';
 import type { Scenario, SimulatorVersions } from '../../../scenario/types';
 import { generateRandomId } from '../../lib/randomId';
 import { getAlgorithmName } from '../context/algorithmName';
@@ -10,7 +8,6 @@ import { createBrowserDraftStorage } from './browserDrafts';
 import type { DraftHeader, ParsedHeader, VersionVector } from './draftEntries';
 import {
   compareWithStoredVersion,
-  deleteDraft,
   incrementVersionVector,
   listEntries,
   readEntry,
@@ -19,8 +16,9 @@ import {
 
 registerUiTranslations(myScenariosTexts);
 
-export const SCENARIO_KEY_PREFIX = 'scenario.';
-export const scenarioStorage = createBrowserDraftStorage(SCENARIO_KEY_PREFIX);
+export const scenarioStorage = createBrowserDraftStorage('scenario.', 'scenarios', (body, name) =>
+  JSON.stringify({ ...JSON.parse(body), name }),
+);
 const TAB = generateRandomId();
 
 export type ScenarioFile = Scenario & { readonly made: SimulatorVersions };
@@ -67,16 +65,11 @@ export function writeScenario({ id, seen }: Version, file: ScenarioFile): Versio
   return header.seen;
 }
 
-export function formatCopyName(name: string): string {
-  const room = MAX_LABEL_CODE_POINTS - i18next.t('mine.copyName', { name: '' }).length;
-  return i18next.t('mine.copyName', { name: [...name].slice(0, room).join('') });
-}
-
 /** Returns a function that restores the entry. Another tab's conflicting version is not deleted. */
 export function deleteScenario(id: string): () => void {
   const entry = readEntry(scenarioStorage, id);
   if (entry !== null && isOutdated(entry.header)) scenarioStorage.discardUnsaved(id);
-  else deleteDraft(scenarioStorage, id);
+  else scenarioStorage.remove(id);
   return () => {
     if (entry === null) return;
     // Another tab may have saved the scenario again.

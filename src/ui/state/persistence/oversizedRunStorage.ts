@@ -13,11 +13,7 @@ import { LOCAL_RUN_LINK_PREFIX } from '../../../scenario/links/shareLink';
 import { loadLinkContentJson, failWithRunNotStoredLocally } from '../../../scenario/loadScenario';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
 import type { ShareLinkContent, Result, Scenario } from '../../../scenario/types';
-import {
-  requestPersistentStorage,
-  readLocalStorage,
-  writeLocalStorage,
-} from '../../lib/browserStorage';
+import { createStoredStore } from '../../lib/storedStore';
 import {
   discardUnsavedWork,
   holdUnsavedWork,
@@ -47,16 +43,13 @@ function isKept(value: unknown): value is StoredRun {
   );
 }
 
-/** Skips malformed entries. */
-function readStoredRuns(): readonly StoredRun[] {
-  let parsed: unknown;
-  try {
-    parsed = JSON.parse(readLocalStorage('kept') ?? '[]');
-  } catch {
-    return [];
-  }
-  return Array.isArray(parsed) ? parsed.filter(isKept) : [];
-}
+const storedRuns = createStoredStore<readonly StoredRun[]>({
+  key: 'kept',
+  lifetime: 'browser',
+  initial: [],
+  parse: (stored) => (stored as readonly unknown[]).filter(isKept),
+  isOnlyCopy: true,
+});
 
 export const isStoredRunFragment = (fragment: string): boolean =>
   fragment.startsWith(LOCAL_RUN_LINK_PREFIX);
@@ -72,7 +65,7 @@ const getRunId = (fragment: string): string => fragment.slice(LOCAL_RUN_LINK_PRE
 /** Returns the JSON of a run, or null if neither this tab nor storage has it. */
 function readRun(name: string): Result<string> | null {
   const packed =
-    readUnsavedWork(`run.${name}`) ?? readStoredRuns().find(([one]) => one === name)?.[1];
+    readUnsavedWork(`run.${name}`) ?? storedRuns.read().find(([one]) => one === name)?.[1];
   return packed === undefined ? null : decompressUrlFragment(PACKED, packed, MAX_UNPACKED_BYTES);
 }
 
@@ -132,14 +125,14 @@ export function storeOversizedRun(
   const isUnchanged = isRunStoredAs(name, content);
   const isOnlyCopy = isUnchanged ? isWorkAtRisk(`run.${name}`) : identifyRun(content) !== runInFile;
   discardUnsavedRun(address);
-  const others = readStoredRuns().filter(([one]) => one !== name);
+  const others = storedRuns.read().filter(([one]) => one !== name);
   const run: StoredRun = [name, compressToUrlFragment(PACKED, JSON.stringify(content))];
   const fragment = LOCAL_RUN_LINK_PREFIX + name;
   for (let first = Math.max(0, others.length + 1 - MAX_RUNS); first <= others.length; first++) {
-    const kept = JSON.stringify([...others.slice(first), run]);
-    const fits = kept.length <= MAX_TOTAL_CHARACTERS || first === others.length;
-    if (fits) requestPersistentStorage();
-    if (fits && writeLocalStorage('kept', kept)) return { fragment, isKept: true };
+    const kept = [...others.slice(first), run];
+    if (first < others.length && JSON.stringify(kept).length > MAX_TOTAL_CHARACTERS) continue;
+    if (storedRuns.save(kept)) return { fragment, isKept: true };
+    storedRuns.discardHeld();
   }
   holdUnsavedWork(`run.${name}`, run[1], isOnlyCopy);
   return { fragment, isKept: false };

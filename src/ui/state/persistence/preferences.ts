@@ -1,15 +1,14 @@
 /** Persists the single-key shortcut and plain label settings across reloads. The theme is persisted separately. */
 import { pageStore } from '../stores/globalUiStore';
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import { createStoredText } from '../../lib/storedStore';
 
 /** Restores the saved preferences and saves later changes. */
 export function initPreferences(): void {
-  if (readLocalStorage('singleKeys') === 'off') pageStore.setState({ singleKeys: false });
-  if (readLocalStorage('plainLabels') === 'on') pageStore.setState({ plainLabels: true });
-  pageStore.subscribe(({ singleKeys, plainLabels }, before) => {
-    if (plainLabels !== before.plainLabels)
-      writeLocalStorage('plainLabels', plainLabels ? 'on' : 'off');
-    if (singleKeys !== before.singleKeys)
-      writeLocalStorage('singleKeys', singleKeys ? 'on' : 'off');
-  });
+  for (const key of ['singleKeys', 'plainLabels'] as const) {
+    const stored = createStoredText(key, 'browser');
+    if (stored.read() !== null) pageStore.setState({ [key]: stored.read() === 'on' });
+    pageStore.subscribe((state, before) => {
+      if (state[key] !== before[key]) stored.save(state[key] ? 'on' : 'off');
+    });
+  }
 }

@@ -6,7 +6,7 @@ import { useSyncExternalStore } from 'react';
 import type { Theme } from '../stores/globalUiStore';
 import { pageStore } from '../stores/globalUiStore';
 import { getTextScale } from '../../lib/pageWidth';
-import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
+import { createStoredText } from '../../lib/storedStore';
 
 const getDarkModeQuery = (): MediaQueryList => window.matchMedia('(prefers-color-scheme: dark)');
 
@@ -46,10 +46,11 @@ export function applyTheme(): void {
 
 /** Applies the saved theme and saves later changes. */
 export function initTheme(): void {
-  const saved = readLocalStorage('theme');
+  const stored = createStoredText('theme', 'browser');
+  const saved = stored.read();
   if (saved === 'paper' || saved === 'night') pageStore.setState({ theme: saved });
   applyTheme();
   pageStore.subscribe(({ theme }, before) => {
-    if (theme !== before.theme) writeLocalStorage('theme', theme);
+    if (theme !== before.theme) stored.save(theme);
   });
 }

@@ -3,42 +3,21 @@
  * lesson and student. A tab writes only what its user changed.
  */
 import { createStore } from 'zustand/vanilla';
-import type { Lesson, LoadedLessonScene, QuestionResponse } from '../../../lessons';
+import type { Lesson, LoadedLessonScene } from '../../../lessons';
 import { normalizeStudentId } from '../../../lessons';
 import { followChoice, hashOptions } from '../../../grading/homework/followChoice';
 import { CURRENT_REVISION, FIRST_REVISION } from '../../../scenario/versions/formerReleases';
 import type { Command } from '../../../engine/protocol';
-import type { Playhead } from '../../../session/types';
-import type { StorageKey } from '../../lib/browserStorage';
-import { listLocalStorage, readLocalStorage } from '../../lib/browserStorage';
-import {
-  listUnsavedWork,
-  markWorkExported,
-  readUnsavedWork,
-  saveOrHoldWork,
-} from '../../lib/unsavedWork';
+import type { StoredStore } from '../../lib/storedStore';
 import { lessonProgressStore } from './lessonProgress';
+import { getHomeworkIdentity } from './ownHomework';
+import type { SceneWork, TaskAttempt } from './storedHomework';
+import { PROFILE_SUFFIX, storedHomework } from './storedHomework';
 
 export interface Student {
   /** The ID as typed. */
   readonly id: string;
   readonly name: string;
-}
-
-export interface TaskAttempt {
-  readonly commands: readonly Command[];
-  readonly playhead: Playhead;
-  readonly isSolved: boolean;
-}
-
-export interface SceneWork {
-  readonly response?: QuestionResponse | undefined;
-  /** The options that the student chose from, from `hashOptions`. */
-  readonly options?: readonly string[] | undefined;
-  readonly attempt?: TaskAttempt | undefined;
-  readonly changedAtMs?: number;
-  /** Missing from work that was done with the first release, in which some runs had another outcome. */
-  readonly revision?: number;
 }
 
 type WorkByScene = { readonly [scene: string]: SceneWork };
@@ -54,7 +33,7 @@ interface HomeworkState {
   readonly student: Student;
   readonly work: WorkByScene;
   /** Null in a preview, which stores nothing. */
-  readonly storageKey: StorageKey | null;
+  readonly stored: StoredStore<WorkByScene> | null;
   /** True if storage is full or blocked, so the work lasts only until the tab closes. */
   readonly isUnsaved: boolean;
 }
@@ -62,90 +41,66 @@ interface HomeworkState {
 export const homeworkStore = createStore<HomeworkState>(() => ({
   student: { id: '', name: '' },
   work: {},
-  storageKey: null,
+  stored: null,
   isUnsaved: false,
 }));
 
-const getLessonKey = ({ seed, title }: Lesson): StorageKey => `homework.${seed ?? title}`;
+const getWorkId = (lesson: Lesson, id: string): string =>
+  `${getHomeworkIdentity(lesson)}\n${normalizeStudentId(id)}`;
 
-const getWorkKey = (lesson: Lesson, id: string): StorageKey =>
-  `${getLessonKey(lesson)}\n${normalizeStudentId(id)}` as StorageKey;
-
-const PROFILE_SUFFIX = '\nprofile';
-
-const getProfileKey = (workKey: StorageKey): StorageKey =>
-  `${workKey}${PROFILE_SUFFIX}` as StorageKey;
+const getWorkStore = (workId: string): StoredStore<WorkByScene> =>
+  storedHomework.at(workId) as StoredStore<WorkByScene>;
 
 /** Includes the instance, so that an answer is not kept for a question that has since changed. */
 const getSceneKey = ({ questionId, instanceHash }: LoadedLessonScene): string =>
   `${instanceHash} ${questionId}`;
 
-/** Returns an empty object if the text is missing or malformed. */
-function parseObject(text: string | null): { readonly [key: string]: unknown } {
-  try {
-    return { ...JSON.parse(text ?? '{}') };
-  } catch {
-    return {};
-  }
-}
-
-/** Combines the stored work with this tab's unsaved work. For each scene, the later change wins. */
-function readWork(key: StorageKey): WorkByScene {
-  const stored = parseObject(readLocalStorage(key)) as WorkByScene;
-  const unsaved = Object.entries(parseObject(readUnsavedWork(key)) as WorkByScene).filter(
-    ([scene, { changedAtMs = 0 }]) => changedAtMs >= (stored[scene]?.changedAtMs ?? 0),
-  );
-  return { ...stored, ...Object.fromEntries(unsaved) };
-}
-
 /** True if any student has answered a question of the lesson in this browser. */
 export function hasSavedAnswers(lesson: Lesson): boolean {
-  const start = getWorkKey(lesson, '');
-  return [...listLocalStorage(start), ...listUnsavedWork(start)]
-    .filter((end) => !end.endsWith(PROFILE_SUFFIX))
-    .flatMap((id) => Object.values(readWork(`${start}${id}` as StorageKey)))
+  return storedHomework
+    .ids()
+    .filter((id) => id.startsWith(getWorkId(lesson, '')) && !id.endsWith(PROFILE_SUFFIX))
+    .flatMap((id) => Object.values(getWorkStore(id).read()))
     .some((work) => work?.response ?? work?.attempt);
 }
 
 /** Earlier versions stored the name and position of the lesson's last student only. */
 function findLegacyProfile(lesson: Lesson, id: string): { readonly [key: string]: unknown } {
-  const last = parseObject(readLocalStorage(getLessonKey(lesson)));
+  const last = storedHomework.at(getHomeworkIdentity(lesson)).read();
   if (normalizeStudentId(String(last['id'] ?? '')) !== normalizeStudentId(id)) return {};
   const { places } = lessonProgressStore.getState();
   return { ...last, at: places.find((place) => place.id === `file ${lesson.title}`)?.at };
 }
 
 export function findStudentProfile(lesson: Lesson, id: string): StudentProfile {
-  const key = getProfileKey(getWorkKey(lesson, id));
-  const text = readUnsavedWork(key) ?? readLocalStorage(key);
-  const { name, at } = text === null ? findLegacyProfile(lesson, id) : parseObject(text);
+  const stored = storedHomework.at(getWorkId(lesson, id) + PROFILE_SUFFIX).read();
+  const { name, at } = Object.keys(stored).length > 0 ? stored : findLegacyProfile(lesson, id);
   return {
     ...(typeof name === 'string' && { name }),
     ...(typeof at === 'number' && Number.isInteger(at) && at >= 0 && { at }),
   };
 }
 
-function saveProfile(lesson: Lesson, id: string, change: StudentProfile): boolean {
-  const profile = JSON.stringify({ ...findStudentProfile(lesson, id), ...change });
-  return saveOrHoldWork(getProfileKey(getWorkKey(lesson, id)), profile, false);
-}
+/** The title tells a backup's reader which homework the answers belong to. */
+const saveProfile = (lesson: Lesson, id: string, change: StudentProfile): boolean =>
+  storedHomework
+    .at(getWorkId(lesson, id) + PROFILE_SUFFIX)
+    .save({ ...findStudentProfile(lesson, id), ...change, title: lesson.title });
 
 export function saveStudentPosition(lesson: Lesson, id: string, at: number): void {
   saveProfile(lesson, id, { at });
 }
 
 export function loadStudentWork(lesson: Lesson, student: Student): void {
-  const storageKey = getWorkKey(lesson, student.id);
-  const isUnsaved =
-    !saveProfile(lesson, student.id, { name: student.name }) ||
-    readUnsavedWork(storageKey) !== null;
-  homeworkStore.setState({ student, storageKey, work: readWork(storageKey), isUnsaved });
+  const stored = getWorkStore(getWorkId(lesson, student.id));
+  const isUnsaved = !saveProfile(lesson, student.id, { name: student.name }) || stored.isHeld();
+  homeworkStore.setState({ student, stored, work: stored.read(), isUnsaved });
 }
 
 export function startPreviewWork(id: string): void {
   homeworkStore.setState({
     student: { id, name: '' },
-    storageKey: null,
+    stored: null,
     work: {},
     isUnsaved: false,
   });
@@ -174,25 +129,26 @@ export function findOldestRevision(scenes: readonly LoadedLessonScene[]): number
 
 /** Picks up answers that the student gave in another tab. */
 export function reloadWork(): void {
-  const { storageKey } = homeworkStore.getState();
-  if (storageKey !== null) homeworkStore.setState({ work: readWork(storageKey) });
+  const { stored } = homeworkStore.getState();
+  if (stored !== null) homeworkStore.setState({ work: stored.read() });
 }
 
 export function saveWork(scene: LoadedLessonScene, change: SceneWork): void {
   reloadWork();
-  const { storageKey, work: before } = homeworkStore.getState();
-  const work = {
-    ...before,
+  const { stored, work } = homeworkStore.getState();
+  const before = findSavedWork(scene);
+  const changed = {
     [getSceneKey(scene)]: {
-      ...findSavedWork(scene),
+      ...before,
       ...change,
       options: hashOptions(scene),
-      changedAtMs: Date.now(),
+      // The answer that is replaced may come from a device whose clock is ahead.
+      changedAtMs: Math.max(Date.now(), before.changedAtMs ?? 0),
       revision: CURRENT_REVISION,
     },
   };
-  const isUnsaved = storageKey !== null && !saveOrHoldWork(storageKey, JSON.stringify(work), true);
-  homeworkStore.setState({ work, isUnsaved });
+  const isUnsaved = stored !== null && !stored.save(changed, true);
+  homeworkStore.setState({ work: { ...work, ...changed }, isUnsaved });
 }
 
 export const hasSameCommands = (a: readonly Command[] = [], b: readonly Command[] = []): boolean =>
@@ -219,6 +175,5 @@ export function saveAttempt(
 
 /** Call when the student has copied or downloaded the submission. */
 export function markSubmissionExported(): void {
-  const { storageKey } = homeworkStore.getState();
-  if (storageKey !== null) markWorkExported(storageKey);
+  homeworkStore.getState().stored?.markExported();
 }

@@ -19,6 +19,7 @@ export const ownHomeworkStore = createStoredStore<readonly string[]>({
   format: { parse: String, stringify: (identities) => identities.join('\n') },
   parse: (text) => (text as string).split('\n'),
   merge: (known, added) => [...new Set([...known, ...added])].slice(-MAX_REMEMBERED),
+  backup: { kind: 'lessons' },
 });
 
 export const isOwnHomework = (lesson: Homework): boolean =>

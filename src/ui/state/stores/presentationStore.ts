@@ -1,5 +1,6 @@
 /** The state of presentation mode, which loads lazily and lasts from page to page. */
 import { createStore } from 'zustand/vanilla';
+import { createStoredText } from '../../lib/storedStore';
 import type { StoredGuideLayer } from './guideTypes';
 
 interface PresentationState {
@@ -13,6 +14,9 @@ export const presentationStore = createStore<PresentationState>(() => ({
   guide: null,
   dark: false,
 }));
+
+/** What this tab was presenting when the page unloaded. */
+export const interruptedPresentationStore = createStoredText('presenting', 'tab');
 
 export const isPresenting = (): boolean => presentationStore.getState().guide !== null;
 

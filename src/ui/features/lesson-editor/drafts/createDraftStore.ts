@@ -10,7 +10,6 @@ import { EMPTY_LESSON_DRAFT } from './lessonDraft';
 import type { DraftStorage } from '../../../state/drafts/draftEntries';
 import {
   compareWithStoredVersion,
-  deleteDraft,
   incrementVersionVector,
 } from '../../../state/drafts/draftEntries';
 import { listStoredDrafts } from './draftSummaries';
@@ -175,7 +174,7 @@ export function createDraftStore({
         saveDraft(storage, get(), now());
     },
     throwAway(id: string): void {
-      deleteDraft(storage, id);
+      storage.remove(id);
       if (get().id === id) load(createEmptyDraft());
       syncWithStorage();
     },

@@ -6,12 +6,8 @@ import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { getDefaultLessonTitle } from './buildLesson';
 import { sanitizeSingleLineText } from './lessonDraft';
 import { createDraftStore } from './createDraftStore';
-import {
-  readSessionStorage,
-  watchOtherTabs,
-  writeSessionStorage,
-} from '../../../lib/browserStorage';
-import { browserDraftStorage, DRAFT_KEY_PREFIX } from './browserDraftStorage';
+import { createStoredText } from '../../../lib/storedStore';
+import { browserDraftStorage } from './browserDraftStorage';
 import { loadDraft } from './draftStorage';
 import type { DraftScene, LessonDraft } from './lessonDraft';
 import { generateRandomId } from '../../../lib/randomId';
@@ -47,12 +43,13 @@ export function deleteStoredDraft(id: string): void {
 }
 
 // A reload reopens the draft that this tab was editing.
-draftStore.resume(readSessionStorage('desk'));
-draftStore.store.subscribe(({ id }) => writeSessionStorage('desk', id));
+const openDraftStore = createStoredText('desk', 'tab');
+draftStore.resume(openDraftStore.read());
+draftStore.store.subscribe(({ id }) => openDraftStore.save(id));
 
 // Other tabs' writes trigger a sync immediately. A suspended tab syncs when it becomes visible
 // again.
-watchOtherTabs(DRAFT_KEY_PREFIX, draftStore.look);
+browserDraftStorage.family.watch(draftStore.look);
 document.addEventListener('visibilitychange', () => {
   if (document.visibilityState === 'visible') draftStore.look();
 });

@@ -2,14 +2,14 @@
  * Records a draft's variants when it is handed out, and keeps them in this browser for grading. They
  * are stored beside the draft, because recording is no edit that Undo or another tab may take back.
  */
+import i18next from 'i18next';
 import type { Lesson } from '../../../../lessons';
 import { readLesson } from '../../../../lessons';
 import { isDrawRecord } from '../../../../lessons/templates/drawPool';
 import { startRecordingVariants } from '../../../../lessons/templates/recordVariants';
 import type { Result } from '../../../../scenario/types';
-import { listLocalStorage, readLocalStorage } from '../../../lib/browserStorage';
+import { createStoredFamily, PLAIN_TEXT } from '../../../lib/storedStore';
 import { runInTimeSlices } from '../../../lib/timeSlicing';
-import { listUnsavedWork, readUnsavedWork, saveOrHoldWork } from '../../../lib/unsavedWork';
 import { closeNotice, noticeStore, showNotice } from '../../../state/stores/noticeStore';
 import { getHomeworkIdentity } from '../../../state/stores/ownHomework';
 
@@ -18,15 +18,36 @@ const NOTICE_DELAY_MS = 500;
 /** An `info` notice closes by itself, but the editor would hide a `watch` notice. */
 const NOTICE_RENEWAL_MS = 10_000;
 
-const getKeyPrefix = (lesson: Lesson): `variants.${string}` =>
-  `variants.${getHomeworkIdentity(lesson)}\n`;
+/** The IDs are the homework's identity and the pool's ID, on two lines. */
+export const recordedVariants = createStoredFamily({
+  ...PLAIN_TEXT,
+  key: 'variants.',
+  lifetime: 'browser',
+  parse: (record) => {
+    if (!isDrawRecord(record)) throw new Error('The recorded variants are damaged.');
+    return record;
+  },
+  backup: {
+    kind: 'lessons',
+    combine: (own, offered, choose) => {
+      const side = choose({
+        label: i18next.t('restore.variants'),
+        own: i18next.t('restore.variantsHere'),
+        offered: i18next.t('restore.variantsThere'),
+      });
+      return { value: { own, offered }[side] };
+    },
+  },
+});
+
+const getIdPrefix = (lesson: Lesson): string => `${getHomeworkIdentity(lesson)}\n`;
 
 export function addStoredVariants(lesson: Lesson): Lesson {
   if (lesson.variants === undefined) return lesson;
-  const prefix = getKeyPrefix(lesson);
-  const stored = [...listLocalStorage(prefix), ...listUnsavedWork(prefix)].flatMap((id) => {
-    const record = readUnsavedWork(`${prefix}${id}`) ?? readLocalStorage(`${prefix}${id}`);
-    return isDrawRecord(record) ? [[id, record] as const] : [];
+  const prefix = getIdPrefix(lesson);
+  const stored = recordedVariants.ids().flatMap((id) => {
+    const record = id.startsWith(prefix) ? recordedVariants.at(id).read() : null;
+    return record === null ? [] : [[id.slice(prefix.length), record] as const];
   });
   return { ...lesson, variants: { ...Object.fromEntries(stored), ...lesson.variants } };
 }
@@ -40,7 +61,7 @@ async function recordMissingPools(lesson: Lesson): Promise<Result<Lesson>> {
   const recorded = step.value as Result<Lesson>;
   if (recorded.ok)
     for (const [id, record] of Object.entries(recorded.value.variants ?? {}))
-      saveOrHoldWork(`${getKeyPrefix(lesson)}${id}`, record, false);
+      recordedVariants.at(getIdPrefix(lesson) + id).save(record);
   return recorded;
 }
 

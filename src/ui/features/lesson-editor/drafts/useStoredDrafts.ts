@@ -1,9 +1,9 @@
 /** Lists the stored drafts, again whenever this tab or another one changes them. */
 import { useDraftChanges } from '../../../state/drafts/browserDrafts';
-import { browserDraftStorage, DRAFT_KEY_PREFIX } from './browserDraftStorage';
+import { browserDraftStorage } from './browserDraftStorage';
 import { listStoredDrafts } from './draftSummaries';
 
 export function useStoredDrafts(): ReturnType<typeof listStoredDrafts> {
-  useDraftChanges(DRAFT_KEY_PREFIX);
+  useDraftChanges(browserDraftStorage);
   return listStoredDrafts(browserDraftStorage);
 }

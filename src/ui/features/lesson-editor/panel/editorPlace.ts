@@ -1,18 +1,21 @@
 /** Where the author was in the lesson editor when the page unloaded. Null if the editor was closed. */
-import * as z from 'zod/mini';
 import { createStoredStore } from '../../../lib/storedStore';
 
-const schema = z.object({
+interface EditorPlace {
   /** The key of the expanded scene. */
-  scene: z.nullable(z.string()),
+  readonly scene: string | null;
   /** True if the run in the URL is that scene's. */
-  isOnStage: z.boolean(),
-  isExporting: z.boolean(),
-});
+  readonly isOnStage: boolean;
+  readonly isExporting: boolean;
+}
 
-export const editorPlaceStore = createStoredStore<z.infer<typeof schema> | null>({
+export const editorPlaceStore = createStoredStore<EditorPlace | null>({
   key: 'lessonEditor',
   lifetime: 'tab',
   initial: null,
-  parse: (stored) => schema.parse(stored),
+  // The first load reads this, and has no room for a schema library.
+  parse: (stored) => {
+    const { scene, isOnStage, isExporting } = stored as EditorPlace;
+    return scene === null || typeof scene === 'string' ? { scene, isOnStage, isExporting } : null;
+  },
 });

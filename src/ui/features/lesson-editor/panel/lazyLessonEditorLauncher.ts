@@ -1,9 +1,9 @@
 /** Opens the lesson editor, which loads on first use. */
-import { readSessionStorage } from '../../../lib/browserStorage';
 import { notifyLoadFailed } from '../../../state/stores/noticeStore';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import type { App, LessonEditorAction } from '../../../state/context/appContext';
 import { closeDialogAndFocusCaption } from '../../../state/actions/closeDialog';
+import { editorPlaceStore } from './editorPlace';
 
 export const loadLessonEditor = () => import('./LessonEditorDock');
 
@@ -15,6 +15,6 @@ export function runLessonEditorAction(app: App, action: LessonEditorAction): voi
 }
 
 export async function restoreLessonEditorIfOpen(simulate: App): Promise<void> {
-  if (readSessionStorage('lessonEditor') !== null)
+  if (editorPlaceStore.read() !== null)
     (await loadLessonEditor().catch(notifyLoadFailed))?.restoreLessonEditor(simulate);
 }

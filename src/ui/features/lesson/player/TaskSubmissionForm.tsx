@@ -18,7 +18,7 @@ import type { CopyFieldElement } from '../../../components/forms/CopyField';
 import { CopyField } from '../../../components/forms/CopyField';
 import { taskSubmissionTexts } from '../../../../i18n/en/learn/taskSubmission';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
-import { readLocalStorage, writeLocalStorage } from '../../../lib/browserStorage';
+import { createStoredText } from '../../../lib/storedStore';
 import { isTaskSolvedByRun } from '../control/sceneProgress';
 import { SubmissionReach } from '../../share/LinkReach';
 
@@ -32,6 +32,7 @@ const NAME_CHARACTERS_MAX = 80;
  * someone else who used this browser.
  */
 let typedName = '';
+const nameStore = createStoredText('name', 'browser');
 
 /**
  * The link encoder is preloaded, because some browsers only allow copying directly after a click. If
@@ -53,7 +54,7 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
   const field = useRef<CopyFieldElement>(null);
   const encode = useAsyncValue(preloadCodec)?.encodeShareLink ?? null;
   const [name, setName] = useState(typedName);
-  const [storedName] = useState(() => (typedName === '' && readLocalStorage('name')) || '');
+  const [storedName] = useState(() => (typedName === '' && nameStore.read()) || '');
   /** Result of the last copy attempt, shown only while the answer is unchanged. */
   const [last, setLast] = useState({ of: '', did: '' });
   const { revision, playhead } = app.session;
@@ -89,7 +90,7 @@ export function TaskSubmission({ task, lesson }: Props): ReactNode {
             const typed = text.replace(/\p{Cc}/gu, ' ');
             setName(typed);
             typedName = typed;
-            writeLocalStorage('name', typed);
+            nameStore.save(typed);
           }}
         />
         <datalist id={`${id}-stored`}>

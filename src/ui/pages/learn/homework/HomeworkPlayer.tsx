@@ -183,7 +183,7 @@ function HomeworkQuestion({ activeLesson, run, ask }: QuestionProps): ReactNode 
   const scene = activeLesson.loaded.scenes[activeLesson.at];
   if (scene === undefined) return null;
   const { response = null } = findSavedWork(scene, state);
-  const isSaved = response !== null && state.storageKey !== null && !state.isUnsaved;
+  const isSaved = response !== null && state.stored !== null && !state.isUnsaved;
   return (
     <form
       className="answer-form answer-form--with-question"

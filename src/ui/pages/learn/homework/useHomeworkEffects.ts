@@ -4,7 +4,6 @@ import { getUserCommands } from '../../../../lessons/submission';
 import type { Command } from '../../../../engine/protocol';
 import type { Scenario } from '../../../../scenario/types';
 import type { Playhead } from '../../../../session/types';
-import { watchOtherTabs } from '../../../lib/browserStorage';
 import type { App } from '../../../state/context/appContext';
 import { isScormPackage } from '../../../lib/detectHosting';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
@@ -15,6 +14,7 @@ import {
   saveAttempt,
   saveStudentPosition,
 } from '../../../state/stores/homeworkStore';
+import { storedHomework } from '../../../state/stores/storedHomework';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { goToLessonScene } from '../../../features/lesson/control/lessonController';
 import { askForStudentId } from '../../../features/lesson/control/openLessonInstance';
@@ -48,7 +48,7 @@ function followOtherTab(app: App): void {
 export function useSavedWork(activeLesson: ActiveLesson, solvedAt: Playhead | null): void {
   const app = useApp();
   const tick = useSessionTick();
-  useEffect(() => watchOtherTabs('homework.', () => followOtherTab(app)), [app]);
+  useEffect(() => storedHomework.watch(() => followOtherTab(app)), [app]);
   useEffect(() => {
     const { session } = app;
     const { loaded, at, phase, onStage } = getLessonStore(app).getState().active ?? activeLesson;

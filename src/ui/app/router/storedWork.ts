@@ -1,7 +1,9 @@
 /** The last run that the user worked on in this browser. The error pages offer it. */
 import type { ShareLinkContent } from '../../../scenario/types';
 import { readLocalStorage, writeLocalStorage } from '../../lib/browserStorage';
-import { DEFAULT_SCENARIO } from './defaultScenario';
+import { DEFAULT_SCENARIO } from '../../state/persistence/defaultScenario';
+
+export const readStoredWork = (): string | null => readLocalStorage('work');
 
 /** The view settings and the playhead do not count as work. */
 function isUntouchedDefault({ scenario, beside }: ShareLinkContent): boolean {
@@ -18,7 +20,7 @@ export function createWorkWriter(): WorkWriter {
   let ownFragment: string | null = null;
   return (content, fragment, isChanged) => {
     if (isUntouchedDefault(content)) return;
-    const stored = readLocalStorage('work');
+    const stored = readStoredWork();
     if (!isChanged && stored !== null && stored !== ownFragment) return;
     if (writeLocalStorage('work', fragment)) ownFragment = fragment;
   };
