@@ -68,19 +68,6 @@ const SETUP = {
   },
 };
 
-/** @type {(name: string, path: string) => Stage} */
-const createUnitStage = (name, path) => ({ name, run: () => runUnitTests('all', [path]) });
-
-/** Released stage names that select a part of another stage. They run only when named. */
-const PARTIAL_STAGES = [
-  createUnitStage('faults', 'src/tests/fault-table'),
-  createUnitStage('links', 'src/scenario'),
-  createUnitStage('sentences', 'src/narration/captions/captionAccuracy'),
-  { name: 'long', run: () => runBrowserTests('full') },
-  { name: 'slow', run: () => runBrowserTests('full') },
-  { name: 'matrix', run: () => runBrowserTests('all', ['e2e/export/']) },
-];
-
 /** @returns {Stage[]} */
 function listQuickStages() {
   return [
@@ -110,8 +97,7 @@ function listLongStages(set, { firstSeed, runs, workloadRuns }) {
  */
 function listDeepStages(names) {
   // Above the seeds that CI uses, and below the largest seed that `check` accepts.
-  const seed = (process.env['CONCLAVE_SEED'] ??=
-    process.env['CONCLAVE_FIRST_SEED'] ?? String(randomInt(1_000_000, 900_000_000)));
+  const seed = (process.env['CONCLAVE_SEED'] ??= String(randomInt(1_000_000, 900_000_000)));
   console.log(`Seeds start at ${seed}. To repeat this run, set CONCLAVE_SEED=${seed}.`);
   const stages = [
     ...PLATFORM_CHECKS.flat(),
@@ -120,8 +106,10 @@ function listDeepStages(names) {
   if (names.length === 0) return stages;
   return names.map(
     (name) =>
-      [...stages, ...PARTIAL_STAGES].find((stage) => stage.name === name) ??
-      createUnitStage(name, name),
+      stages.find((stage) => stage.name === name) ?? {
+        name,
+        run: () => runUnitTests('all', [name]),
+      },
   );
 }
 

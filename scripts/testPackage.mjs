@@ -1,5 +1,5 @@
 /**
- * `npm run test:packed`: checks that the released artifacts work without the repository. It installs the npm package
+ * The stage `package`: checks that the released artifacts work without the repository. It installs the npm package
  * in an empty folder and uses its library, CLI and web app, and opens the single-file build from disk.
  */
 import './lib/checkNodeVersion.mjs';

@@ -29,13 +29,12 @@ const SET_ARGS = { quick: ['--grep-invert=@full'], full: ['--grep=@full'], all: 
 /**
  * Runs one set of browser tests. Every test that was retried is listed in `warnings`.
  * @param {import('./testStages.mjs').TestSet} set
- * @param {string[]} files parts of the paths of the test files to run; none selects all
  * @returns {Promise<import('./testStages.mjs').Outcome>}
  */
-export async function runBrowserTests(set, files = []) {
+export async function runBrowserTests(set) {
   const report = join(ROOT, `test-results/page-${set}.json`);
   rmSync(report, { force: true });
-  const result = await runPlaywright('tests', [...SET_ARGS[set], ...files], {
+  const result = await runPlaywright('tests', SET_ARGS[set], {
     env: { PLAYWRIGHT_JSON_OUTPUT_FILE: report },
   });
   const tests = readTestReport(report);
