@@ -104,8 +104,8 @@ test('split brain that never ends is shown as such', FULL, async ({ page }) => {
   expect(svg).toContain('median: did not end');
   expect(svg).toContain('Faults: the network is partitioned');
   const csv = (await downloadFile(batch.saveCsv)).text;
-  expect(csv.match(/^Bully,.*,never recovered/gm)).toHaveLength(100);
-  expect(csv).toMatch(/,leaderlessMsAfterStartup,.*\r\nRaft,.*complete(,[\d.]+){4},/);
+  expect(csv.match(/^Bully,.*,twoActiveLeadersMs\b/gm)).toHaveLength(100);
+  expect(csv).toMatch(/cluster,seed,.*,ongoingAfterFault\r\nRaft,.*(,[\d.]+){4},\r\n/);
 
   await test.step('a heading of the comparison table charts its metric', async () => {
     await page.keyboard.press('Escape');

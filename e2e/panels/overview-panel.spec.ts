@@ -22,7 +22,7 @@ test('shows the leader, each election’s result and totals, and the nodes at th
   await expect(overview.body).toContainText(`Leader: ${second?.winner} (term 2)`);
   await expect(overview.body).toContainText('Since 1,200 ms');
   await expect(overview.body).toContainText(
-    `No working leader${Number(second?.doubtMs?.toFixed(1))} ms`,
+    `No working leader${Number((second!.endMs! - second!.startMs).toFixed(1))} ms`,
   );
   expect(await overview.getMessageCounts()).toEqual(second?.protocolMessages);
   await expect(overview.body).toContainText(`${second?.winner} leads, and all 4 live nodes agree`);

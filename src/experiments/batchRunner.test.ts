@@ -67,9 +67,10 @@ const QUIET: Scenario = {
 
 /** Builds the expected rows from a full session of the same run. */
 function getSessionRows(scenario: Scenario, algorithm: Algorithm, seed: string): readonly object[] {
-  const { traceHash, outageMs, twoActiveLeadersMs, leaderlessMs, splitBrainMs, elections } =
-    buildRunSummary(runToEnd({ ...scenario, seed }, algorithm, () => []));
-  const runTotals = { seed, traceHash, outageMs, twoActiveLeadersMs, leaderlessMs, splitBrainMs };
+  const { traceHash, outageMs, twoActiveLeadersMs, elections } = buildRunSummary(
+    runToEnd({ ...scenario, seed }, algorithm, () => []),
+  );
+  const runTotals = { seed, traceHash, outageMs, twoActiveLeadersMs };
   return elections.map(({ protocolMessages: _onlyInRun, ...election }) => ({
     ...runTotals,
     ...election,

@@ -7,37 +7,26 @@ import { ProgramError } from '../lib/programs/programError';
 import { isRunLimitReason } from '../engine/runLimits';
 import type { RunLimitReason } from '../engine/runLimits';
 import { Kernel } from '../engine/kernel';
-import type { Algorithm, Command, Fact, Micros } from '../engine/protocol';
+import type { Algorithm, Command, Fact } from '../engine/protocol';
 import { ElectionHistory } from '../measure/electionHistory';
 import type { ElectionRecord } from '../measure/electionHistory';
 import type { Property } from '../properties/types';
 import type { RunSpec } from '../engine/types/runSpec';
 import { buildRunSpec, reseedRunSpec } from '../scenario/buildRunSpec';
 import type { Scenario } from '../scenario/types';
-import { computeElectionMetrics } from '../measure/released/electionMetrics';
-import type { ElectionMetrics as ElectionFigures } from '../measure/released/electionMetrics';
+import { computeElectionMetrics } from '../measure/electionMetrics';
+import type { ElectionMetrics } from '../measure/electionMetrics';
 import type { ExerciseCounts } from '../session/exercises/exerciseAnswer';
 import { countToEnd, isExercise } from '../session/exercises/exerciseAnswer';
-import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
 import { getMetricsEndUs } from '../session/runEndReasonAndTime';
 import { DEFAULT_HEADLESS_UNTIL_MS, runToEnd } from '../session/runToEnd';
-import {
-  computeMultipleEffectiveLeadersUs,
-  computeSplitBrainUs,
-} from '../measure/released/splitBrainTime';
 import type { MessageCounts } from '../session/runSummary';
-import type { LeadershipClaim } from '../session/types';
 import type { ElectionOutcome } from './rightCensoredMetrics';
-import {
-  getLeadershipStateAtRunEnd,
-  findElectionOutcome,
-  listMetricsCutOffByRunEnd,
-} from './rightCensoredMetrics';
+import { findElectionOutcome, listMetricsCutOffByRunEnd } from './rightCensoredMetrics';
 import { PropertyEvaluator } from './batchPropertyChecks';
 import type { PropertyViolationWithSeed } from './batchPropertyChecks';
 import { selectElectionsToMeasure } from './selectElectionsToMeasure';
 import type { ElectionToMeasure } from './selectElectionsToMeasure';
-import { getDetectionUs } from '../session/detectionTime';
 import { MessageCountLog } from './messageCountLog';
 import { RunMeter } from './runMeter';
 import type { MetricId, Totals } from '../measure/metrics';
@@ -66,14 +55,8 @@ interface RunMetrics {
   readonly afterIntervention?: Totals;
   /** The durations that were still growing when the run ended. Absent if there are none. */
   readonly ongoing?: readonly MetricId[];
-  /** Time without an established leader. */
-  readonly leaderlessMs: number;
-  /** Time during which two or more live nodes each believe that they lead. */
-  readonly splitBrainMs: number;
   /** The workload's metrics. Absent if the scenario has no workload. */
   readonly workload?: { readonly [name: string]: number };
-  /** The metrics of the comparison table. Present only when clusters are compared. */
-  readonly compared?: ClusterComparisonMetrics;
   /** Present only for an exercise. */
   readonly answer?: RunAnswer;
   /** The number of commands that could not be executed. Absent if there are none. */
@@ -85,31 +68,15 @@ type NewRunMetrics = RunMetrics &
 
 type RunAnswer = Pick<ExerciseCounts, 'winner' | 'total' | 'duration'>;
 
-/** Metrics measured over the same time range in each of the compared clusters. */
-export interface ClusterComparisonMetrics {
-  readonly leaderlessMs: number;
-  readonly splitBrainMs: number;
-  /** Time during which two or more leaders could both act. */
-  readonly splitAuthorityMs: number;
-  /** Present if `splitAuthorityMs` was still growing when the run ended. */
-  readonly endsWithSplitAuthority?: true;
-  /** The messages of all types. */
-  readonly messages: number;
-  /** The longest time that a leader crash can go undetected. It depends only on the parameters. */
-  readonly detectionMs: number;
-}
-
 /** Scenario settings that are chosen separately for each seed when clusters are compared. */
 export interface PerSeedOverrides {
   readonly shiftMs: number;
   readonly untilMs: number;
   readonly commands: readonly Command[];
-  /** The time at which the comparison starts. */
-  readonly fromUs: Micros;
 }
 
 /** One election of one run. Times are in milliseconds, or null if the run ended without a value. */
-export interface ElectionResultRow extends RunMetrics, Omit<ElectionFigures, 'startMs'> {
+export interface ElectionResultRow extends RunMetrics, Omit<ElectionMetrics, 'startMs'> {
   readonly startMs: number | null;
   /** The number of messages sent during the election, by message type. */
   readonly messages: MessageCounts;
@@ -133,18 +100,13 @@ export interface BatchResult {
   readonly broken: readonly PropertyViolationWithSeed[];
 }
 
-type ElectionMetrics = Omit<
-  ElectionResultRow,
-  keyof RunMetrics | 'messages' | 'outcome' | 'neverRecovered'
->;
+type RowElection = Pick<ElectionResultRow, keyof ElectionMetrics>;
 
 /** Placeholder metrics for a run without the requested election. */
-const NO_ELECTION: ElectionMetrics = {
+const NO_ELECTION: RowElection = {
   startMs: null,
   electedMs: null,
   endMs: null,
-  downtimeMs: null,
-  doubtMs: null,
   rounds: 0,
   winner: null,
 };
@@ -155,13 +117,13 @@ const NO_ELECTION: ElectionMetrics = {
  */
 function createRow(
   run: NewRunMetrics,
-  election: ElectionMetrics,
+  election: RowElection,
   messages: MessageCounts,
   outcome: ElectionOutcome,
   censored: readonly string[],
 ): ElectionResultRow {
-  const { seed, traceHash, leaderlessMs, splitBrainMs, workload, compared, answer } = run;
-  const { startMs, electedMs, endMs, downtimeMs, doubtMs, rounds, winner } = election;
+  const { seed, traceHash, workload, answer } = run;
+  const { startMs, electedMs, endMs, rounds, winner } = election;
   // Assign the fields one by one. With a spread, V8 gives each row its own hidden class, which
   // slows down all code that reads rows.
   const row: { -readonly [Key in keyof ElectionResultRow]: ElectionResultRow[Key] } = {
@@ -170,13 +132,9 @@ function createRow(
     startMs,
     electedMs,
     endMs,
-    downtimeMs,
-    doubtMs,
     rounds,
     winner,
     messages,
-    leaderlessMs,
-    splitBrainMs,
     outcome,
     outageMs: run.outageMs,
     twoActiveLeadersMs: run.twoActiveLeadersMs,
@@ -186,19 +144,9 @@ function createRow(
   if (run.afterFault.ongoing.length > 0) row.ongoing = run.afterFault.ongoing;
   if (censored.length > 0) row.neverRecovered = censored;
   if (workload !== undefined) row.workload = workload;
-  if (compared !== undefined) row.compared = compared;
   if (answer !== undefined) row.answer = answer;
   if (run.skippedCommands) row.skippedCommands = run.skippedCommands;
   return row;
-}
-
-function clipSpansFrom<Span extends Pick<LeadershipClaim, 'fromUs' | 'toUs'>>(
-  spans: readonly Span[],
-  us: Micros,
-): readonly Span[] {
-  return spans
-    .filter(({ toUs }) => toUs === null || toUs > us)
-    .map((span) => ({ ...span, fromUs: Math.max(span.fromUs, us) }));
 }
 
 /** Runs one scenario with one seed after another, reusing buffers between runs. */
@@ -245,10 +193,6 @@ export class BatchRunner {
       this.properties.length > 0 ? new PropertyEvaluator(spec, this.properties, facts) : null;
     const meter = new RunMeter(kernel, facts, this.log, evaluator);
     try {
-      if (overrides !== undefined) {
-        while ((kernel.nextUs() ?? Infinity) <= overrides.fromUs && kernel.step());
-        this.log.mark();
-      }
       while (kernel.step());
     } catch (error) {
       if (error instanceof ProgramError)
@@ -265,9 +209,7 @@ export class BatchRunner {
   }
 
   private createScenario(seed: string, overrides?: PerSeedOverrides): Scenario {
-    if (overrides === undefined) return { ...this.complete, seed };
-    const { shiftMs, untilMs, commands } = overrides;
-    return { ...this.complete, seed, shiftMs, untilMs, commands };
+    return { ...this.complete, seed, ...overrides };
   }
 
   private createSpec(seed: string, overrides?: PerSeedOverrides): RunSpec {
@@ -298,7 +240,6 @@ export class BatchRunner {
   ): BatchResult {
     const { ended, spec } = kernel;
     const { facts } = meter;
-    const fromUs = overrides?.fromUs;
     const traceHash = kernel.hash();
     const endUs = ended === null ? kernel.us : getMetricsEndUs(ended, spec.untilUs, kernel.us);
     const startsWithLeader = (spec.initial.state?.leader ?? null) !== null;
@@ -307,67 +248,36 @@ export class BatchRunner {
       startsWithLeader,
       kernel.view.topology,
     ).upTo(facts, 0);
-    const leaderless = findLeaderlessSpans(history.leadershipPeriods, endUs);
     const workload = spec.algorithm.workload?.metrics(kernel.view, facts, endUs);
-    const { leadershipRule } = spec.algorithm;
     const run: NewRunMetrics = {
       seed,
       traceHash,
       ...meter.measureUntil(endUs),
-      leaderlessMs: sumSpansInRange(leaderless, 0, endUs) / 1000,
-      splitBrainMs: computeSplitBrainUs(history.selfBeliefs, endUs) / 1000,
       skippedCommands: facts.filter((one) => one.fact === 'command' && one.effect === 'missed')
         .length,
       ...(workload && { workload }),
-      ...(fromUs !== undefined && {
-        compared: {
-          leaderlessMs: sumSpansInRange(leaderless, fromUs, endUs) / 1000,
-          splitBrainMs:
-            computeSplitBrainUs(clipSpansFrom(history.selfBeliefs, fromUs), endUs) / 1000,
-          splitAuthorityMs:
-            computeMultipleEffectiveLeadersUs(
-              clipSpansFrom(history.leadershipPeriods, fromUs),
-              leadershipRule,
-              endUs,
-            ) / 1000,
-          ...(leadershipRule === 'component' &&
-            kernel.view.leaderships.length > 1 && {
-              endsWithSplitAuthority: true,
-            }),
-          messages: this.log.countSinceMark(),
-          detectionMs: getDetectionUs({ algorithm: spec.algorithm, world: kernel.view }) / 1000,
-        },
-      }),
       ...(isExercise(this.complete) && { answer: this.getAnswer(traceHash, seed, overrides) }),
     };
-    const end = getLeadershipStateAtRunEnd(history);
     const ongoing = spec.algorithm.workload?.ongoing?.(kernel.view) ?? [];
-    const buildRow = (
-      election: ElectionRecord | null,
-      metrics: ElectionMetrics,
-      sends: MessageCounts,
-    ): ElectionResultRow =>
-      createRow(run, metrics, sends, findElectionOutcome(election, history, end, selection), [
-        ...listMetricsCutOffByRunEnd(election, end),
-        ...ongoing.map((name) => `workload.${name}`),
-      ]);
-    const rows = selectElectionsToMeasure(history, facts, selection).map((one) => {
-      let metrics = computeElectionMetrics(one, leaderless);
-      // The election has not finished, but the cluster has a leader again, so the downtime is
-      // known.
-      if (one.endUs === null && end.hasLeader) {
-        metrics = {
-          ...metrics,
-          downtimeMs: sumSpansInRange(leaderless, one.startUs, endUs) / 1000,
-        };
-      }
-      return buildRow(one, metrics, this.log.between(one.startEvent, one.endEvent));
-    });
+    const buildRow = (election: ElectionRecord | null): ElectionResultRow => {
+      const outcome = findElectionOutcome(election, history, selection);
+      return createRow(
+        run,
+        election ? computeElectionMetrics(election) : NO_ELECTION,
+        election ? this.log.between(election.startEvent, election.endEvent) : {},
+        outcome,
+        [
+          ...listMetricsCutOffByRunEnd(election, outcome),
+          ...ongoing.map((name) => `workload.${name}`),
+        ],
+      );
+    };
+    const rows = selectElectionsToMeasure(history, facts, selection).map(buildRow);
     const reason = ended?.reason;
     return {
       // A run without the requested election still gets a row, so that no run is dropped from the
       // statistics.
-      rows: rows.length === 0 ? [buildRow(null, NO_ELECTION, {})] : rows,
+      rows: rows.length === 0 ? [buildRow(null)] : rows,
       stopped: isRunLimitReason(reason) ? [{ seed, reason }] : [],
       broken: evaluator?.broken(kernel, endUs, seed) ?? [],
     };

@@ -25,7 +25,6 @@ import { BatchRunner } from './batchRunner';
 import { MessageCountLog } from './messageCountLog';
 import type { RunMeasurements } from './runMeter';
 import { RunMeter } from './runMeter';
-import { hasRecovered } from '../measure/released/hasRecovered';
 import { getStatusAfter } from '../measure/statusHistory';
 import { buildPropertyReports } from './batchPropertyChecks';
 import type { PropertyViolationWithSeed } from './batchPropertyChecks';
@@ -55,7 +54,7 @@ export interface ClusterComparisonRow extends ElectionResultRow {
   readonly shiftMs: number;
   /** The end of the run that `afterFault`, `outageMs` and `twoActiveLeadersMs` measure. */
   readonly measuredUntilMs: number;
-  /** The end of the run that the released fields describe. */
+  /** The end of the run that `traceHash`, the election's fields and `workload` describe. */
   readonly untilMs: number;
   /** False if the run ended without a leader, in split brain, or with an election still open. */
   readonly recovered: boolean;
@@ -135,8 +134,13 @@ class ProbeRun {
 
   readonly hasLeader = (): boolean => this.kernel.view.leaderships.length > 0;
 
-  readonly hasRecovered = (): boolean =>
-    this.hasLeader() && hasRecovered(this.history.upTo(this.facts, 0));
+  /** True if there is a leader, no election is open, and at most one node believes that it leads. */
+  readonly hasRecovered = (): boolean => {
+    if (!this.hasLeader()) return false;
+    const { elections, selfBeliefs } = this.history.upTo(this.facts, 0);
+    const leaders = selfBeliefs.filter(({ toUs }) => toUs === null).map(({ node }) => node);
+    return elections.at(-1)?.endEvent !== null && new Set(leaders).size <= 1;
+  };
 
   readonly hasOneWorkingLeader = (): boolean => {
     const { working, conflicting } = getStatusAfter(this.meter.statusChanges, this.kernel.events);
@@ -184,7 +188,6 @@ function findLastCommandEndUs(scenario: Scenario, algorithm: Algorithm): Micros 
 
 /** The timing that all clusters share for one seed. */
 interface SeedTiming {
-  readonly fromUs: Micros;
   readonly shiftUs: Micros;
   readonly endUs: Micros;
   /** Whether each cluster recovered, in cluster order. */
@@ -232,11 +235,10 @@ function computeSeedTiming(
   const earliestUs = isExercise ? limitUs : Math.min(lastUs + detectionUs, limitUs);
   const ends = probes.map((probe) => probe.runUntil(probe.hasRecovered, earliestUs, limitUs));
   const endUs = Math.ceil(Math.max(...ends.map((us) => us ?? limitUs)));
-  // The released `untilMs` can cut off an outage, because a leader is established before it works.
+  // `endUs` can cut off an outage, because a leader is established before it works.
   const settled = probes.map((probe) => probe.runUntil(probe.hasOneWorkingLeader, endUs, limitUs));
   const settledUs = Math.ceil(Math.max(...settled.map((us) => us ?? limitUs)));
   return {
-    fromUs,
     shiftUs,
     endUs,
     settledUs,
@@ -263,7 +265,7 @@ export function runComparisonBatch(
   }));
   for (let number = firstSeed; number < firstSeed + runs; number++) {
     const seed = String(number);
-    const { fromUs, shiftUs, endUs, recovered, swaps, settledUs, measurements } = computeSeedTiming(
+    const { shiftUs, endUs, recovered, swaps, settledUs, measurements } = computeSeedTiming(
       scenarios.map((one) => ({ ...one, seed })),
       algorithms,
     );
@@ -271,7 +273,7 @@ export function runComparisonBatch(
     for (const [index, batch] of batches.entries()) {
       const swapped = swaps[index];
       const { commands = [] } = applyLeaderSwap(scenarios[index] as Scenario, swapped);
-      const { rows, stopped, broken } = batch.run(seed, election, { ...own, fromUs, commands });
+      const { rows, stopped, broken } = batch.run(seed, election, { ...own, commands });
       const more = {
         ...measurements[index],
         ...own,

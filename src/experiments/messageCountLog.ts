@@ -9,7 +9,6 @@ const INITIAL_CAPACITY = 4096;
 /** The sends of one run, in order. Duplicates made by the network are not included. */
 export class MessageCountLog {
   private count = 0;
-  private marked = 0;
   private events = new Int32Array(INITIAL_CAPACITY);
   private typeIds = new Uint8Array(INITIAL_CAPACITY);
   /** Starts with an unused name, because V8 would treat an empty array as an array of numbers. */
@@ -21,15 +20,6 @@ export class MessageCountLog {
   /** Resets the log for the next run. */
   clear(): void {
     this.count = 0;
-    this.marked = 0;
-  }
-
-  mark(): void {
-    this.marked = this.count;
-  }
-
-  countSinceMark(): number {
-    return this.count - this.marked;
   }
 
   /** Records that event number `event` sent a message of this type. */

@@ -1,6 +1,6 @@
 /**
  * Formats lab results as CSV, with times in milliseconds and a column for each message type and
- * workload metric. Add new columns at the end, so that scripts that read by position keep working.
+ * workload metric.
  */
 import { formatCsvRow } from '../lib/csvWriter';
 import { getDisplayed, METRIC_IDS } from '../measure/metrics';
@@ -17,14 +17,6 @@ function listMessageTypes(rows: readonly ElectionResultRow[]): readonly string[]
   return [...types].sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** Each duration has a status column, because its number is only a lower bound if the run never recovered. */
-const DURATIONS = ['downtimeMs', 'doubtMs', 'leaderlessMs', 'splitBrainMs'] as const;
-
-function formatStatus(row: ElectionResultRow, metric: string, value: number | null): string | null {
-  if (isMetricCutOffByRunEnd(row, metric)) return 'never recovered';
-  return value === null ? null : 'complete';
-}
-
 export const ANSWER_COLUMNS = {
   winner: 'answerWinner',
   total: 'answerTotal',
@@ -35,70 +27,50 @@ export const ANSWER_COLUMNS = {
 export const listRangeSuffixes = (rows: readonly ElectionResultRow[]): readonly string[] =>
   rows.some((row) => row.afterIntervention) ? ['AfterFault', 'AfterIntervention'] : ['AfterFault'];
 
-type Cell = string | number | null;
+type Column = readonly [
+  header: string,
+  read: (row: ElectionResultRow) => string | number | null | undefined,
+];
 
-/** Returns the CSV lines, starting with the header. `extra` has a caller's released columns, one list per line. */
-export function formatBatchResultsCsv(
-  rows: readonly ElectionResultRow[],
-  extra: readonly (readonly Cell[])[] = [],
-): readonly string[] {
-  const types = listMessageTypes(rows);
+/** A workload's duration has a status column, because its number is only a lower bound if the run never recovered. */
+function formatStatus(row: ElectionResultRow, name: string): string | null {
+  if (isMetricCutOffByRunEnd(row, `workload.${name}`)) return 'never recovered';
+  return row.workload?.[name] === undefined ? null : 'complete';
+}
+
+function listRangeColumns(suffix: string, at: number): readonly Column[] {
+  const getTotals = (row: ElectionResultRow) => (at === 0 ? row.afterFault : getDisplayed(row));
+  return [
+    ...METRIC_IDS.map((id): Column => [id + suffix, (row) => getTotals(row)?.[id]]),
+    [`ongoing${suffix}`, (row) => getTotals(row)?.ongoing.join(' ')],
+  ];
+}
+
+/** Returns the CSV lines, starting with the header. */
+export function formatBatchResultsCsv(rows: readonly ElectionResultRow[]): readonly string[] {
   const workloadMetrics = listWorkloadMetrics(rows);
-  const durations = workloadMetrics.filter((name) => name.endsWith('Ms'));
   const answerKeys = rows.some(({ answer }) => answer)
     ? (['winner', 'total', 'duration'] as const)
     : [];
-  const ranges = listRangeSuffixes(rows);
-  const fixed = 'seed traceHash startMs electedMs endMs downtimeMs rounds winner splitBrainMs';
-  const header = formatCsvRow([
-    ...fixed.split(' '),
-    'messages',
-    ...types,
-    'doubtMs',
-    'leaderlessMs',
-    ...workloadMetrics,
-    'outcome',
-    ...[...DURATIONS, ...durations].map((name) => name.replace(/Ms$/, 'Status')),
-    ...answerKeys.map((key) => ANSWER_COLUMNS[key]),
-    ...(extra[0] ?? []),
-    ...['outageMs', 'twoActiveLeadersMs', 'ongoing'],
-    ...ranges.flatMap((range) => [...METRIC_IDS, 'ongoing'].map((id) => id + range)),
-  ]);
-  return [
-    header,
-    ...rows.map((row, at) =>
-      formatCsvRow([
-        row.seed,
-        row.traceHash,
-        row.startMs,
-        row.electedMs,
-        row.endMs,
-        row.downtimeMs,
-        row.rounds,
-        row.winner,
-        row.splitBrainMs,
-        countElectionMessages(row),
-        ...types.map((type) => row.messages[type] ?? 0),
-        row.doubtMs,
-        row.leaderlessMs,
-        ...workloadMetrics.map((name) => row.workload?.[name] ?? null),
-        row.outcome,
-        ...DURATIONS.map((name) => formatStatus(row, name, row[name])),
-        ...durations.map((name) =>
-          formatStatus(row, `workload.${name}`, row.workload?.[name] ?? null),
-        ),
-        ...answerKeys.map((key) => row.answer?.[key] ?? null),
-        ...(extra[at + 1] ?? []),
-        row.outageMs ?? null,
-        row.twoActiveLeadersMs ?? null,
-        row.ongoing?.join(' ') ?? null,
-        ...[row.afterFault, getDisplayed(row)]
-          .slice(0, ranges.length)
-          .flatMap((totals) => [
-            ...METRIC_IDS.map((id) => totals?.[id] ?? null),
-            totals?.ongoing.join(' ') ?? null,
-          ]),
-      ]),
+  const columns: readonly Column[] = [
+    ...(['seed', 'traceHash', 'startMs', 'electedMs', 'endMs', 'rounds', 'winner'] as const).map(
+      (key): Column => [key, (row) => row[key]],
     ),
+    ['messages', countElectionMessages],
+    ...listMessageTypes(rows).map((type): Column => [type, (row) => row.messages[type] ?? 0]),
+    ...workloadMetrics.map((name): Column => [name, (row) => row.workload?.[name]]),
+    ['outcome', (row) => row.outcome],
+    ...workloadMetrics
+      .filter((name) => name.endsWith('Ms'))
+      .map((name): Column => [name.replace(/Ms$/, 'Status'), (row) => formatStatus(row, name)]),
+    ...answerKeys.map((key): Column => [ANSWER_COLUMNS[key], (row) => row.answer?.[key]]),
+    ['outageMs', (row) => row.outageMs],
+    ['twoActiveLeadersMs', (row) => row.twoActiveLeadersMs],
+    ['ongoing', (row) => row.ongoing?.join(' ')],
+    ...listRangeSuffixes(rows).flatMap(listRangeColumns),
+  ];
+  return [
+    formatCsvRow(columns.map(([header]) => header)),
+    ...rows.map((row) => formatCsvRow(columns.map(([, read]) => read(row) ?? null))),
   ];
 }

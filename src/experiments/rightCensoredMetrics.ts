@@ -27,56 +27,33 @@ export const ELECTION_OUTCOMES = [
 export type ElectionOutcome = (typeof ELECTION_OUTCOMES)[number];
 
 /** The metrics of an election that grow for as long as it is open, with or without a leader. */
-const OPEN_ELECTION_METRICS = ['doubtMs', 'electedMs', 'rounds', 'messages'];
-
-export const ELECTION_METRIC_NAMES: readonly string[] = ['downtimeMs', ...OPEN_ELECTION_METRICS];
-
-/** The state of a cluster when its run ends. */
-export interface LeadershipStateAtRunEnd {
-  readonly hasLeader: boolean;
-  readonly hasSplitBrain: boolean;
-}
-
-export function getLeadershipStateAtRunEnd({
-  leadershipPeriods,
-  selfBeliefs,
-}: ElectionHistory): LeadershipStateAtRunEnd {
-  return {
-    hasLeader: leadershipPeriods.some(({ toUs }) => toUs === null),
-    hasSplitBrain: selfBeliefs.filter(({ toUs }) => toUs === null).length > 1,
-  };
-}
+export const ELECTION_METRIC_NAMES = ['electedMs', 'rounds', 'messages'] as const;
 
 /** Classifies how an election ended. `election` is null if the run has no such election. */
 export function findElectionOutcome(
   election: ElectionRecord | null,
-  { leadershipPeriods, elections }: ElectionHistory,
-  { hasLeader, hasSplitBrain }: LeadershipStateAtRunEnd,
+  { leadershipPeriods, elections, selfBeliefs }: ElectionHistory,
   selection: ElectionToMeasure,
 ): ElectionOutcome {
   if (election !== null && election.endUs !== null) return 'elected';
-  if (!hasLeader) return 'noLeader';
+  if (leadershipPeriods.every(({ toUs }) => toUs !== null)) return 'noLeader';
   if (election === null) {
     return selection === 'fault' || elections.length === 0 ? 'leaderSurvived' : 'noSuchElection';
   }
   const hasSurvived = leadershipPeriods.some(
     ({ fromUs, toUs }) => fromUs <= election.startUs && toUs === null,
   );
-  return hasSurvived && !hasSplitBrain ? 'leaderSurvived' : 'unresolved';
+  const hasRival = selfBeliefs.filter(({ toUs }) => toUs === null).length > 1;
+  return hasSurvived && !hasRival ? 'leaderSurvived' : 'unresolved';
 }
 
-/** The names of the cluster's metrics that the end of the run cut off. */
+/** The names of the election's metrics that the end of the run cut off. */
 export function listMetricsCutOffByRunEnd(
   election: ElectionRecord | null,
-  end: LeadershipStateAtRunEnd,
+  outcome: ElectionOutcome,
 ): readonly string[] {
-  const names: string[] = [];
-  const hasEnded = election !== null && election.endUs !== null;
-  if (!hasEnded && !end.hasLeader) names.push(...ELECTION_METRIC_NAMES);
-  else if (!hasEnded && election !== null) names.push(...OPEN_ELECTION_METRICS);
-  if (!end.hasLeader) names.push('leaderlessMs');
-  if (end.hasSplitBrain) names.push('splitBrainMs');
-  return names;
+  const isOpen = election === null ? outcome === 'noLeader' : election.endUs === null;
+  return isOpen ? ELECTION_METRIC_NAMES : [];
 }
 
 /**

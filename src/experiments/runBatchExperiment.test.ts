@@ -82,7 +82,7 @@ describe('runLab', () => {
       const value = (name: string): string => cells[names.indexOf(name)] ?? '';
       const run = report.perRun[index];
       expect(value('seed')).toBe(run?.seed);
-      expect(Number(value('downtimeMs'))).toBe(run?.downtimeMs);
+      expect(Number(value('outageMsAfterFault'))).toBe(run?.afterFault?.outageMs);
       expect(Number(value('RequestVote'))).toBe(run?.messages['RequestVote']);
     });
   });
@@ -95,19 +95,14 @@ describe('runLab', () => {
         startMs: 1,
         electedMs: null,
         endMs: null,
-        downtimeMs: null,
-        doubtMs: null,
         rounds: 0,
         winner: 'a "b", c',
         messages: {},
-        leaderlessMs: 7,
-        splitBrainMs: 0,
+        workload: { unavailableMs: 7, waitMs: 0 },
         outcome: 'noLeader',
-        neverRecovered: ['downtimeMs', 'leaderlessMs'],
+        neverRecovered: ['workload.unavailableMs'],
       },
     ]);
-    expect(line).toBe(
-      '1,x,1,,,,0,"a ""b"", c",0,0,,7,noLeader,never recovered,,never recovered,complete,,,,,,,,',
-    );
+    expect(line).toBe('1,x,1,,,0,"a ""b"", c",0,7,0,noLeader,never recovered,complete,,,,,,,,');
   });
 });

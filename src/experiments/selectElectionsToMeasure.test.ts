@@ -69,8 +69,8 @@ describe('the election after the first fault', () => {
     };
     const measure = (election: ElectionToMeasure) =>
       runScenarioBatch({ scenario, firstSeed: 1, runs: 1, election }, consul).rows[0];
-    expect(measure(2)).toMatchObject({ rounds: 0, downtimeMs: 0 });
-    expect(measure('fault')?.downtimeMs).toBeGreaterThan(15_000);
+    expect(measure(2)).toMatchObject({ rounds: 0, electedMs: 0 });
+    expect(measure('fault')?.electedMs).toBeGreaterThan(15_000);
   });
 
   it('is absent if the fault had no effect or the leader survived', () => {
@@ -90,7 +90,7 @@ describe('the election after the first fault', () => {
     expect(getDefaultElectionToMeasure(wider)).toBe('fault');
     const crashes = rows(wider, getDefaultElectionToMeasure(wider), 200);
     expect(crashes).toEqual(rows(wider, 'first', 200));
-    expect(buildBatchStatisticsReport(crashes, 200).measures.downtimeMs.min).toBeGreaterThan(75);
+    expect(buildBatchStatisticsReport(crashes, 200).measures.electedMs.min).toBeGreaterThan(75);
   });
 });
 

@@ -1,7 +1,7 @@
-/** Selects the elections that the released fields of a batch describe. */
+/** Selects the elections that the rows of a batch describe. */
 import { isFault } from '../engine/commands/commandTable';
 import type { Fact } from '../engine/protocol';
-import { isUncontested } from '../measure/released/isUncontested';
+import { isUncontested } from '../measure/isUncontested';
 import type { ElectionRecord, ElectionHistory } from '../measure/electionHistory';
 import type { Scenario } from '../scenario/types';
 

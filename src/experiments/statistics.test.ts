@@ -8,21 +8,24 @@ import { computeDistribution, computePercentile, buildBatchStatisticsReport } fr
 
 const hundred = Array.from({ length: 100 }, (_, n) => n + 1);
 
-const row = (seed: string, downtimeMs: number | null, splitBrainMs = 0): ElectionResultRow => ({
+const row = (
+  seed: string,
+  electedMs: number | null,
+  twoActiveLeadersMs = 0,
+): ElectionResultRow => ({
   seed,
   traceHash: '0'.repeat(32),
   startMs: 1000,
-  electedMs: downtimeMs === null ? null : downtimeMs - 1,
-  endMs: downtimeMs === null ? null : 1000 + downtimeMs,
-  downtimeMs,
-  doubtMs: downtimeMs === null ? null : 2 * downtimeMs,
+  electedMs,
+  endMs: electedMs === null ? null : 1001 + electedMs,
   rounds: 1,
-  winner: downtimeMs === null ? null : 'n1',
+  winner: electedMs === null ? null : 'n1',
   messages: { A: 3, B: 4 },
-  leaderlessMs: 10,
-  splitBrainMs,
-  outcome: downtimeMs === null ? 'noLeader' : 'elected',
-  ...(downtimeMs === null && { neverRecovered: ELECTION_METRIC_NAMES }),
+  outageMs: 10,
+  twoActiveLeadersMs,
+  afterFault: { outageMs: 10, twoActiveLeadersMs, electionMessages: 7, attempts: 1, ongoing: [] },
+  outcome: electedMs === null ? 'noLeader' : 'elected',
+  ...(electedMs === null && { neverRecovered: ELECTION_METRIC_NAMES }),
 });
 
 describe('computeDistribution', () => {
@@ -54,7 +57,7 @@ describe('buildLabReport', () => {
     const { runs, unfinished, measures, perRun } = buildBatchStatisticsReport(rows, 3);
     expect([runs, unfinished]).toEqual([3, 1]);
     // Dropping the second run would give a median of 100.
-    expect(measures.downtimeMs).toMatchObject({
+    expect(measures.electedMs).toMatchObject({
       min: 100,
       p50: 300,
       p95: null,
@@ -62,14 +65,13 @@ describe('buildLabReport', () => {
       mean: null,
       neverRecovered: 1,
     });
-    expect(measures.electedMs.p50).toBe(299);
     expect(measures.messages).toMatchObject({ min: 7, max: null });
     expect(perRun).toEqual(rows);
   });
 
   it('counts split-brain time once per run, however many elections the run had', () => {
     const rows = [row('1', 1, 80), row('1', 2, 80), row('1', null, 80), row('2', 4, 0)];
-    expect(buildBatchStatisticsReport(rows, 2).measures.splitBrainMs).toMatchObject({
+    expect(buildBatchStatisticsReport(rows, 2).measures.twoActiveLeadersMs).toMatchObject({
       min: 0,
       max: 80,
       mean: 40,

@@ -5,7 +5,7 @@
 import type { MetricId, Totals } from '../measure/metrics';
 import { METRIC_IDS, getDisplayed } from '../measure/metrics';
 import type { ElectionResultRow } from './batchRunner';
-import type { ElectionOutcome } from './rightCensoredMetrics';
+import type { ELECTION_METRIC_NAMES, ElectionOutcome } from './rightCensoredMetrics';
 import { isMetricCutOffByRunEnd, ELECTION_OUTCOMES } from './rightCensoredMetrics';
 import type { BatchPropertyReport } from './batchPropertyChecks';
 
@@ -41,27 +41,12 @@ export interface BatchStatisticsReport {
     readonly afterFault?: Readonly<Record<MetricId, MetricDistribution>>;
     /** Absent if it would equal `afterFault`. */
     readonly afterIntervention?: Readonly<Record<MetricId, MetricDistribution>>;
-    /** The part of an election during which there was no established leader. */
-    readonly downtimeMs: MetricDistribution;
-    /** The full duration of an election. */
-    readonly doubtMs: MetricDistribution;
     readonly electedMs: MetricDistribution;
     readonly rounds: MetricDistribution;
     /** The number of messages of all types sent during an election. */
     readonly messages: MetricDistribution;
-    /** The total time without a leader, over the whole run. */
-    readonly leaderlessMs: MetricDistribution;
-    readonly splitBrainMs: MetricDistribution;
     /** The workload's metrics by name. Absent if the scenario has no workload. */
     readonly workload?: { readonly [figure: string]: MetricDistribution };
-    /**
-     * Metrics measured from the time that the comparison starts. Present only when clusters are
-     * compared.
-     */
-    readonly compared?: {
-      readonly leaderlessMs: MetricDistribution;
-      readonly splitBrainMs: MetricDistribution;
-    };
     /** The messages and the time in each run's answer. Present only for an exercise. */
     readonly answer?: {
       readonly total: MetricDistribution;
@@ -119,24 +104,17 @@ export function listWorkloadMetrics(rows: readonly ElectionResultRow[]): readonl
   return [...names];
 }
 
-const METRICS = {
-  downtimeMs: (row) => row.downtimeMs,
-  doubtMs: (row) => row.doubtMs,
-  electedMs: (row) => row.electedMs,
-  rounds: (row) => (row.endMs === null ? null : row.rounds),
-  messages: (row) => (row.endMs === null ? null : countElectionMessages(row)),
-  leaderlessMs: (row) => row.leaderlessMs,
-  splitBrainMs: (row) => row.splitBrainMs,
-} satisfies Record<string, (row: ElectionResultRow) => number | null>;
-
-type BatchMetricName = keyof typeof METRICS;
-
-/**
- * Returns a row's value for a metric: `Infinity` if the run never recovered, or null if there was
- * no election to measure.
- */
-function readRowMetric(row: ElectionResultRow, metric: BatchMetricName): number | null {
-  return isMetricCutOffByRunEnd(row, metric) ? Infinity : METRICS[metric](row);
+/** Leaves out the rows that had no election to measure. */
+function measureElections(
+  rows: readonly ElectionResultRow[],
+  metric: (typeof ELECTION_METRIC_NAMES)[number],
+  read: (row: ElectionResultRow) => number | null,
+): MetricDistribution {
+  const values = rows.map((row) => {
+    if (isMetricCutOffByRunEnd(row, metric)) return Infinity;
+    return row.endMs === null ? null : read(row);
+  });
+  return computeDistribution(values.filter((one) => one !== null));
 }
 
 /** Returns `Infinity` if the metric was still growing at the end. */
@@ -165,7 +143,7 @@ function measureStatuses(rows: readonly ElectionResultRow[]) {
   };
 }
 
-/** Like `readRowMetric`, for a metric of the workload. */
+/** Returns `Infinity` if the workload never recovered. */
 export function readWorkloadMetric(row: ElectionResultRow, name: string): number {
   return isMetricCutOffByRunEnd(row, `workload.${name}`) ? Infinity : (row.workload?.[name] ?? 0);
 }
@@ -175,22 +153,9 @@ export function buildBatchStatisticsReport(
   rows: readonly ElectionResultRow[],
   runs: number,
 ): BatchStatisticsReport {
-  const measureRows = (
-    some: readonly ElectionResultRow[],
-    metric: BatchMetricName,
-  ): MetricDistribution =>
-    computeDistribution(
-      some.map((row) => readRowMetric(row, metric)).filter((one) => one !== null),
-    );
   // The rows of one run are adjacent and repeat its totals, so the totals are read from the first
   // row only.
   const firstOfRun = rows.filter((row, index) => row.seed !== rows[index - 1]?.seed);
-  const measureCompared = (metric: 'leaderlessMs' | 'splitBrainMs'): MetricDistribution =>
-    computeDistribution(
-      firstOfRun.map((row) =>
-        isMetricCutOffByRunEnd(row, metric) ? Infinity : (row.compared?.[metric] ?? NaN),
-      ),
-    );
   const answers = firstOfRun.flatMap(({ answer }) => answer ?? []);
   const metricNames = listWorkloadMetrics(firstOfRun);
   const workload = Object.fromEntries(
@@ -208,20 +173,10 @@ export function buildBatchStatisticsReport(
     outcomes,
     measures: {
       ...measureStatuses(firstOfRun),
-      downtimeMs: measureRows(rows, 'downtimeMs'),
-      doubtMs: measureRows(rows, 'doubtMs'),
-      electedMs: measureRows(rows, 'electedMs'),
-      rounds: measureRows(rows, 'rounds'),
-      messages: measureRows(rows, 'messages'),
-      leaderlessMs: measureRows(firstOfRun, 'leaderlessMs'),
-      splitBrainMs: measureRows(firstOfRun, 'splitBrainMs'),
+      electedMs: measureElections(rows, 'electedMs', (row) => row.electedMs),
+      rounds: measureElections(rows, 'rounds', (row) => row.rounds),
+      messages: measureElections(rows, 'messages', countElectionMessages),
       ...(metricNames.length > 0 && { workload }),
-      ...(rows[0]?.compared && {
-        compared: {
-          leaderlessMs: measureCompared('leaderlessMs'),
-          splitBrainMs: measureCompared('splitBrainMs'),
-        },
-      }),
       // Merged shards of an older version have no answers.
       ...(answers.length > 0 &&
         answers.length === firstOfRun.length && {

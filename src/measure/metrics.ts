@@ -137,10 +137,10 @@ export function measureRanges(
   to: Playhead,
   measure: (range: RunRange) => Totals,
 ): RangeTotals {
-  const [released, displayed] = [getRangeFromFirstFault(facts, to), getDisplayedRange(facts, to)];
+  const [fromFault, displayed] = [getRangeFromFirstFault(facts, to), getDisplayedRange(facts, to)];
   return {
-    afterFault: measure(released),
-    ...(displayed.from !== released.from && { afterIntervention: measure(displayed) }),
+    afterFault: measure(fromFault),
+    ...(displayed.from !== fromFault.from && { afterIntervention: measure(displayed) }),
   };
 }
 

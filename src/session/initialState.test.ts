@@ -52,7 +52,7 @@ describe('initial.down', () => {
     const summary = buildRunSummary(await runScenarioDocument({ ...document, untilMs: 1000 }));
     expect(summary.reigns).toMatchObject([{ attempt: 2 }]);
     expect(summary.elections).toHaveLength(1);
-    expect(summary.leaderlessMs).toBe(summary.reigns[0]?.fromMs);
+    expect(summary.outageMs).toBe(summary.reigns[0]?.fromMs);
   });
 
   it('names the crashed nodes in the opening caption', async () => {

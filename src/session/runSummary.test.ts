@@ -48,15 +48,15 @@ describe('a leader crash in a five-node Raft cluster', () => {
   });
 
   it('reports consistent elections that start at 0 ms and at the crash', async () => {
-    const { elections, reigns, commands } = await runAndSummarize(scenario, raft);
+    const { elections, reigns, outages, commands } = await runAndSummarize(scenario, raft);
     expect(elections.map(({ startMs }) => startMs)).toEqual([0, 1000]);
     for (const [i, election] of elections.entries()) {
-      const { startMs, electedMs, endMs, downtimeMs, winner, messages } = election;
+      const { startMs, electedMs, endMs, winner, messages } = election;
       expect(winner).toBe(reigns[i]?.leader);
       expect(endMs).toBe(reigns[i]?.fromMs);
-      expect(downtimeMs).toBeCloseTo((endMs ?? 0) - startMs, 6);
+      expect(outages[i]).toEqual({ fromMs: startMs, toMs: endMs });
       expect(electedMs).toBeGreaterThan(0);
-      expect(electedMs).toBeLessThan(downtimeMs ?? 0);
+      expect(electedMs).toBeLessThan((endMs ?? 0) - startMs);
       expect(messages['RequestVote']).toBe(4);
     }
     expect(commands).toEqual([
@@ -85,9 +85,8 @@ describe('Bully under a network partition', () => {
     const [first, second] = summary.reigns.slice(-2);
     expect([first?.leader, second?.leader]).toEqual(['n5', 'n4']);
     expect([first?.toMs, second?.toMs]).toEqual([null, null]);
-    const overlapMs = summary.endMs - (second?.fromMs ?? 0);
-    expect(summary.splitAuthorityMs).toBeCloseTo(overlapMs, 6);
-    expect(summary.splitBrainMs).toBeGreaterThanOrEqual(summary.splitAuthorityMs);
+    const claimedMs = 1000 + (summary.elections.at(-1)?.electedMs ?? 0);
+    expect(summary.twoActiveLeadersMs).toBeCloseTo(summary.endMs - claimedMs, 6);
     const verdicts = new Set(summary.properties.map(({ verdict }) => verdict));
     expect(verdicts).toEqual(new Set(['holds', 'lesson']));
     expect(getSummaryExitCode(summary)).toBe(0);
@@ -117,23 +116,22 @@ describe('a run that runs out of events', () => {
     ]);
     const togetherMs = 20_000 - (reigns[1]?.fromMs ?? 0);
     expect(togetherMs).toBeGreaterThan(17_000);
-    expect(summary.splitBrainMs).toBeCloseTo(togetherMs, 6);
-    expect(summary.splitAuthorityMs).toBeCloseTo(togetherMs, 6);
+    expect(summary.twoActiveLeadersMs).toBeCloseTo(togetherMs, 6);
     expect(summary).toMatchObject({ endMs: 20_000, lastEventMs: 6000, ended: 'quiet' });
     expect(summary.endedWhy).toMatch(/no events were left/);
   });
 
-  it("counts leaderless time up to the scenario's end time", async () => {
+  it("counts an outage up to the scenario's end time", async () => {
     const commands = [{ atMs: 2000, do: 'crash', node: ['n1', 'n2'] }] as const;
     const summary = await runAndSummarize({ ...partitioned, commands }, bully);
     expect(summary.ended).toBe('quiet');
     const firstMs = summary.reigns[0]?.fromMs ?? 0;
-    expect(summary.leaderlessMs).toBeCloseTo(firstMs + 18_000, 6);
+    expect(summary.outageMs).toBeCloseTo(firstMs + 18_000, 6);
   });
 });
 
 describe('a paused Raft leader', () => {
-  it('causes split brain, but only one leader can commit', async () => {
+  it('causes an outage, but no second active leader', async () => {
     const summary = await runAndSummarize(
       {
         ...BASE,
@@ -142,8 +140,8 @@ describe('a paused Raft leader', () => {
       },
       raft,
     );
-    expect(summary.splitBrainMs).toBeGreaterThan(500);
-    expect(summary.splitAuthorityMs).toBe(0);
+    expect(summary.afterFault.outageMs).toBeGreaterThan(75);
+    expect(summary.twoActiveLeadersMs).toBe(0);
     expect(summary.elections.every(({ endMs }) => endMs !== null)).toBe(true);
     expect(getSummaryExitCode(summary)).toBe(0);
   });

@@ -11,22 +11,17 @@ import type { CommandRecord, RunEndInfo, Session, TraceView } from './types';
 import { measureAfterCommands, measureRun } from '../measure/measureAtPlayhead';
 import { hasPrimary, listServers } from '../measure/clusterStatus';
 import type { RangeTotals } from '../measure/metrics';
-import {
-  computeMultipleEffectiveLeadersUs,
-  computeSplitBrainUs,
-} from '../measure/released/splitBrainTime';
 import { RUN_START, listLeaders, listStatusIntervals } from '../measure/statusHistory';
 import { DEFAULT_SEED } from '../scenario/defaultSettings';
 import { isRunLimitReason } from '../engine/runLimits';
 import { COMMAND_SKIP_REASONS } from '../engine/commands/skipReasons';
 import { describeCommandOutcome } from './commands/describeCommand';
-import { isUncontested } from '../measure/released/isUncontested';
-import { computeElectionMetrics } from '../measure/released/electionMetrics';
-import type { ElectionMetrics } from '../measure/released/electionMetrics';
+import { isUncontested } from '../measure/isUncontested';
+import { computeElectionMetrics } from '../measure/electionMetrics';
+import type { ElectionMetrics } from '../measure/electionMetrics';
 import { readNodeStates } from './finalNodeStates';
 import type { FinalNodeState } from './finalNodeStates';
-import { findLeaderlessSpans, sumSpansInRange } from '../measure/released/leaderlessTime';
-import { countElectionProtocolMessages } from '../measure/released/electionMessageCounts';
+import { countElectionProtocolMessages } from '../measure/electionMessageCounts';
 import { getRunMetricsEndUs, describeRunEndReason } from './runEndReasonAndTime';
 
 /** The number of messages sent, by message type. */
@@ -95,12 +90,6 @@ export interface Summary extends RangeTotals {
     readonly dropped: number;
     readonly byType: MessageCounts;
   };
-  /** Total time with no established leader, including unfinished elections. */
-  readonly leaderlessMs: number;
-  /** Time with two or more live nodes that each believe they lead. */
-  readonly splitBrainMs: number;
-  /** Time with two or more leaders whose operations take effect. */
-  readonly splitAuthorityMs: number;
   readonly commands: readonly {
     readonly index: number;
     readonly atMs: number;
@@ -188,9 +177,8 @@ function listServerLeaders(session: Session): NonNullable<Summary['serverLeaders
 
 /** Summarizes the computed part of a run. */
 export function buildRunSummary(session: Session): Summary {
-  const { trace, leadershipPeriods, elections, selfBeliefs } = session;
+  const { trace, leadershipPeriods, elections } = session;
   const endUs = getRunMetricsEndUs(session);
-  const leaderless = findLeaderlessSpans(leadershipPeriods, endUs);
   session.seekEvent(session.frontier.event);
   const protocolMessages = countElectionProtocolMessages(session);
   const { world } = session;
@@ -230,17 +218,12 @@ export function buildRunSummary(session: Session): Summary {
       toMs: msOrNull(toUs),
     })),
     elections: elections.map((election, index) => ({
-      ...computeElectionMetrics(election, leaderless),
+      ...computeElectionMetrics(election),
       messages: countSendsBetween(trace, election.startEvent, election.endEvent),
       protocolMessages: toCounts(protocolMessages[index] ?? []),
       ...(isUncontested(election, session) && { uncontested: true }),
     })),
     messages: countMessages(trace),
-    leaderlessMs: ms(sumSpansInRange(leaderless, 0, endUs)),
-    splitBrainMs: ms(computeSplitBrainUs(selfBeliefs, endUs)),
-    splitAuthorityMs: ms(
-      computeMultipleEffectiveLeadersUs(leadershipPeriods, session.algorithm.leadershipRule, endUs),
-    ),
     commands: session.commands.map((record) => {
       const { index, us, outcome } = record;
       return {

@@ -80,9 +80,9 @@ describe('lab', () => {
     const { protocolMessages, ...election } = elections.at(-1) ?? {};
     expect(protocolMessages).toHaveProperty('RequestVote');
     expect(row).toMatchObject({ seed: '11', traceHash, ...election });
-    const { downtimeMs, rounds } = report.measures;
-    expect(downtimeMs.min).toBeGreaterThan(75);
-    expect(downtimeMs.p50).toBeLessThan(downtimeMs.p95 ?? 0);
+    const { electedMs, rounds } = report.measures;
+    expect(electedMs.min).toBeGreaterThan(75);
+    expect(electedMs.p50).toBeLessThan(electedMs.p95 ?? 0);
     expect(rounds.mean).toBeGreaterThanOrEqual(1);
   });
 
@@ -91,7 +91,7 @@ describe('lab', () => {
     expect(all.report.perRun).toHaveLength(6);
     const none = await lab(['--runs', '3', '--election', '3']);
     expect(none).toMatchObject({ code: 0, report: { unfinished: 3 } });
-    expect(none.report.measures.downtimeMs.mean).toBeNull();
+    expect(none.report.measures.electedMs.mean).toBeNull();
     expect(none.said).toBe('The requested election did not occur in 3 of 3 runs.');
     const short = await lab(['--runs', '3', '--until', '1050']);
     expect(short.report.unfinished).toBe(3);
@@ -114,26 +114,22 @@ describe('lab', () => {
     expect(survived.said).toBe('');
     expect(survived.report.measures.afterFault?.outageMs.max).toBe(0);
     expect(survived.report.outcomes).toMatchObject({ leaderSurvived: 3, noLeader: 0 });
-    expect(survived.report.measures.downtimeMs).toMatchObject({ p50: null, neverRecovered: 0 });
+    expect(survived.report.measures.electedMs).toMatchObject({ p50: null, neverRecovered: 0 });
 
     const lost = await lab(['--runs', '3', '--csv', 'out.csv'], crash(['leader', 'any', 'any']));
     expect(lost.said).toContain('There was no working leader at the end in 3 of 3 runs.');
     expect(lost.report.outcomes).toMatchObject({ leaderSurvived: 0, noLeader: 3 });
-    expect(lost.report.measures.leaderlessMs).toMatchObject({ p50: null, neverRecovered: 3 });
-    expect(lost.csv[0]).toContain(
-      ',outcome,downtimeStatus,doubtStatus,leaderlessStatus,splitBrainStatus',
-    );
-    expect(lost.csv[1]).toContain(
-      ',noLeader,never recovered,never recovered,never recovered,complete',
-    );
+    expect(lost.report.measures.outageMs).toMatchObject({ p50: null, neverRecovered: 3 });
+    expect(lost.csv[0]).toContain(',outcome,outageMs,twoActiveLeadersMs,ongoing,');
+    expect(lost.csv[1]).toMatch(/,noLeader,[\d.]+,0,outageMs,/);
   });
 
   it('reports no downtime when only a partitioned follower looks for a leader', async () => {
     const commands = [{ atMs: 1000, do: 'partition', groups: [['follower'], ['rest']] }];
     const { outcomes, measures } = (await lab(['--runs', '2'], { ...CRASH, commands })).report;
     expect(outcomes.leaderSurvived).toBe(2);
-    expect(measures.downtimeMs).toMatchObject({ max: 0, neverRecovered: 0 });
-    expect(measures.doubtMs).toMatchObject({ min: null, neverRecovered: 2 });
+    expect(measures.afterFault?.outageMs).toMatchObject({ max: 0, neverRecovered: 0 });
+    expect(measures.electedMs).toMatchObject({ min: null, neverRecovered: 2 });
   });
 
   it.each([

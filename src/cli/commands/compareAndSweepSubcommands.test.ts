@@ -104,12 +104,12 @@ describe('compare', () => {
     ]);
     const [one, other] = clusters;
     for (const [index, row] of (one?.perRun ?? []).entries()) {
-      const { startMs, shiftMs, untilMs, compared } = other?.perRun[index] ?? row;
+      const { startMs, shiftMs, untilMs, afterFault, endMs } = other?.perRun[index] ?? row;
       expect([row.startMs, row.shiftMs, row.untilMs]).toEqual([startMs, shiftMs, untilMs]);
       expect(startMs).toBeCloseTo(shiftMs + 500, 3);
       expect(shiftMs).toBeGreaterThan(3000);
-      // Leaderless time before the comparison starts must be excluded from the compared metric.
-      expect(compared?.leaderlessMs).toBe(other?.perRun[index]?.downtimeMs);
+      // The outage at startup does not count.
+      expect(afterFault?.outageMs).toBeCloseTo(endMs! - startMs!, 3);
     }
     for (const row of clusters.flatMap(({ perRun }) => perRun.slice(0, 2))) {
       const { traceHash, elections } = JSON.parse(
@@ -156,7 +156,7 @@ describe('compare', () => {
     );
     expect(clusters[1]?.perRun[0]).toMatchObject({ swapped: ['n1', 'n3'], winner: 'n2' });
     for (const row of clusters.flatMap(({ perRun }) => perRun)) {
-      expect(row.downtimeMs).toBeGreaterThan(0);
+      expect(row.afterFault?.outageMs).toBeGreaterThan(0);
       expect(JSON.parse((await runInMemory('run', row.link)).out)).toMatchObject({
         traceHash: row.traceHash,
       });
@@ -166,12 +166,12 @@ describe('compare', () => {
   it('stops waiting for a cluster that never recovers and reports it', async () => {
     const { clusters, said } = await compare('halves.json', 'halves.json', '--runs', '2');
     expect(clusters.map(({ neverRecovered }) => neverRecovered)).toEqual([2, 2]);
-    expect(clusters[0]?.measures.compared?.splitBrainMs).toMatchObject({
+    expect(clusters[0]?.measures.afterFault?.twoActiveLeadersMs).toMatchObject({
       min: null,
       p50: null,
       neverRecovered: 2,
     });
-    expect(clusters[0]?.perRun[0]?.compared?.splitBrainMs).toBeGreaterThan(5000);
+    expect(clusters[0]?.perRun[0]?.afterFault?.twoActiveLeadersMs).toBeGreaterThan(5000);
     expect(said).toContain('halves.json: There were two active leaders at the end in 2 of 2');
     expect(said).toMatch(
       /^Note: The commands in halves\.json.*\nhalves\.json: There was no working leader at the end/,
@@ -250,7 +250,7 @@ describe('sweep', () => {
       '1',
     );
     expect(JSON.parse(out)).toMatchObject({
-      points: [{ measures: { splitBrainMs: { p50: null, neverRecovered: 2 } } }],
+      points: [{ measures: { twoActiveLeadersMs: { p50: null, neverRecovered: 2 } } }],
     });
     expect(said).toContain('loss=0: There were two active leaders at the end in 2 of 2 runs.');
   });
@@ -264,7 +264,7 @@ describe('sweep', () => {
     expect(loss.points[1]?.scenario).toMatchObject({ network: { loss: 0.3 } });
     const ranges = 'electionTimeoutMs=[150,300],[1000,1200]';
     const timeouts = await points('raft.json', '--over', ranges, '--until', '3000');
-    const [short, long] = timeouts.points.map(({ measures }) => measures['downtimeMs']?.min ?? 0);
+    const [short, long] = timeouts.points.map(({ measures }) => measures['outageMs']?.min ?? 0);
     expect(short).toBeLessThan(400);
     expect(long).toBeGreaterThan(1000);
   });

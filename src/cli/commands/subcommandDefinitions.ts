@@ -219,7 +219,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     group: EXPERIMENTS,
     summary: 'run a scenario with many seeds and report percentiles',
     description:
-      'Run a scenario with many seeds and report percentiles for downtime, message counts and other metrics.',
+      'Run a scenario with many seeds and report percentiles for outages, message counts and other metrics.',
     arguments: [SCENARIO],
     options: [
       NODES,

@@ -166,7 +166,7 @@ function listMetrics(
   return [...answers, ...metrics];
 }
 
-/** `--election` selects one election of the released fields. Older shards have nothing else. */
+/** `--election` selects one election. Older shards have nothing else. */
 const showsOneElection = (
   { scenario, election }: MeasuredBatch,
   { afterFault }: Measures,
@@ -176,8 +176,7 @@ function listBatchMetrics(batch: MeasuredBatch, measures: Measures): LabeledMetr
   const unit = getTimeUnit(batch.scenario);
   if (!showsOneElection(batch, measures)) return listMetrics(measures, unit, [batch.scenario]);
   return [
-    [`Downtime (${unit})`, measures.downtimeMs],
-    [`Election duration (${unit})`, measures.doubtMs],
+    [`Time until elected (${unit})`, measures.electedMs],
     ['Rounds', measures.rounds],
     ['Messages', measures.messages],
   ];

@@ -10,12 +10,16 @@ import { loadScenarioDocument } from '../../scenario/loadScenario';
 import type { LoadedScenario } from '../../scenario/loadScenario';
 import type { Scenario } from '../../scenario/types';
 import { findLeaderlessSpans, sumSpansInRange } from './leaderlessTime';
+import { getMetricAt } from './lessonMetrics';
 import { runToEnd } from '../../session/runToEnd';
 import { buildRunSummary } from '../../session/runSummary';
-import type { Summary } from '../../session/runSummary';
 
-const runAndSummarize = (scenario: Scenario, algorithm: Algorithm): Summary =>
-  buildRunSummary(runToEnd(scenario, algorithm, () => []));
+function runAndSummarize(scenario: Scenario, algorithm: Algorithm) {
+  const run = runToEnd(scenario, algorithm, () => []);
+  const summary = buildRunSummary(run);
+  const end = { event: summary.events, us: 1000 * summary.endMs };
+  return { ...summary, leaderlessMs: getMetricAt(run, 'leaderlessMs', end) };
+}
 
 describe('leaderless time ranges', () => {
   const periods = [
@@ -67,7 +71,7 @@ describe('a follower isolated for eight seconds', () => {
       raft,
     );
     expect(reigns).toMatchObject([{ leader: 'n1', fromMs: 0, toMs: null }]);
-    expect(elections).toMatchObject([{ downtimeMs: 0, doubtMs: 8009.195, winner: 'n1' }]);
+    expect(elections).toMatchObject([{ startMs: 1000, endMs: 9009.195, winner: 'n1' }]);
     expect(leaderlessMs).toBe(0);
   });
 
@@ -80,7 +84,6 @@ describe('a follower isolated for eight seconds', () => {
     const withoutMs = (next?.fromMs ?? 0) - (lost?.toMs ?? 0);
     expect(withoutMs).toBeGreaterThan(50);
     expect(elections).toHaveLength(1);
-    expect(elections[0]?.downtimeMs).toBeCloseTo(withoutMs, 6);
     expect(leaderlessMs).toBeCloseTo(withoutMs, 6);
   });
 });

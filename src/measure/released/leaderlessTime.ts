@@ -1,7 +1,4 @@
-/**
- * Computes the time with no established leader, from which the downtime of each election and of the
- * whole run is derived.
- */
+/** The time with no established leader, which lessons and assignments can name. */
 import type { Micros } from '../../engine/protocol';
 import type { LeadershipPeriod } from '../types';
 import type { TimeSpan } from '../statusHistory';
@@ -25,21 +22,10 @@ export function findLeaderlessSpans(
   return spans;
 }
 
-/**
- * Returns the total duration of `spans` between `fromUs` and `toUs`. The spans must be sorted and
- * disjoint.
- */
+/** Returns the total duration of the disjoint `spans` between `fromUs` and `toUs`. */
 export function sumSpansInRange(spans: readonly TimeSpan[], fromUs: Micros, toUs: Micros): Micros {
-  let low = 0;
-  let high = spans.length;
-  while (low < high) {
-    const middle = (low + high) >>> 1;
-    if ((spans[middle] as TimeSpan).toUs <= fromUs) low = middle + 1;
-    else high = middle;
-  }
-  let total = 0;
-  for (let span = spans[low]; span !== undefined && span.fromUs < toUs; span = spans[++low]) {
-    total += Math.min(span.toUs, toUs) - Math.max(span.fromUs, fromUs);
-  }
-  return total;
+  return spans.reduce(
+    (total, span) => total + Math.max(0, Math.min(span.toUs, toUs) - Math.max(span.fromUs, fromUs)),
+    0,
+  );
 }

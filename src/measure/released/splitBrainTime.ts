@@ -1,4 +1,4 @@
-/** The released fields `splitBrainMs` and `splitAuthorityMs`, and the lesson goals on the same overlaps. */
+/** The lesson metrics `splitBrainMs` and `splitAuthorityMs`, and the goals on the same overlaps. */
 import type { LeadershipRule, Micros, NodeId } from '../../engine/protocol';
 import type { LeadershipPeriod } from '../types';
 import type { TimeSpan } from '../statusHistory';

@@ -118,11 +118,10 @@ describe('a metric', () => {
     const copied = await runScenario({ v: 2, algorithm: 'raft', nodes: 5, network }, 1000);
     for (const run of [bully, payments, copied]) {
       const summary = buildRunSummary(run);
-      const { leaderlessMs, splitBrainMs, splitAuthorityMs, elections, messages } = summary;
+      const { outageMs, twoActiveLeadersMs, elections, messages } = summary;
       const of = (name: string) => getMetricOverRange(run, name, START, run.frontier);
-      expect(of('leaderlessMs')).toBe(leaderlessMs);
-      expect(of('splitBrainMs')).toBe(splitBrainMs);
-      expect(of('splitAuthorityMs')).toBe(splitAuthorityMs);
+      expect(of('outageMs')).toBe(outageMs);
+      expect(of('twoActiveLeadersMs')).toBe(twoActiveLeadersMs);
       expect(of('elections')).toBe(elections.length);
       expect(of('messages')).toBe(messages.sent);
       for (const [name, value] of Object.entries(summary.workload ?? {})) {

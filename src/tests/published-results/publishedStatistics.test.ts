@@ -14,6 +14,7 @@ import { getAlgorithmLibraryEntries } from '../../scenario/library/scenarioLibra
 import type { Scenario } from '../../scenario/types';
 import type { ElectionResultRow } from '../../experiments/batchRunner';
 import { runScenarioBatch } from '../../experiments/batchRunner';
+import type { MetricDistribution } from '../../experiments/statistics';
 import { buildBatchStatisticsReport } from '../../experiments/statistics';
 
 function fromLibrary(algorithm: Algorithm, id: string): Scenario {
@@ -45,28 +46,26 @@ const share = (
 
 const RUNS = 1000;
 
+const measureDowntime = (rows: readonly ElectionResultRow[]): MetricDistribution =>
+  buildBatchStatisticsReport(rows, RUNS).measures.afterFault!.outageMs;
+
 describe('downtime in the Raft paper, section 9.3 and Figure 16', () => {
   const scenario = fromLibrary(raft, 'published-downtime');
 
   it('150-155 ms: the median downtime is 287 ms', () => {
     const rows = runFirstElections(scenario, raft, RUNS);
-    const longer = share(rows, ({ downtimeMs }) => (downtimeMs ?? 0) > 287);
+    const longer = share(rows, ({ afterFault }) => afterFault!.outageMs > 287);
     expect(Math.abs(longer - 0.5)).toBeLessThan(shareTolerance(0.5, RUNS));
     // The scenario's description quotes this value.
-    expect(Math.round(buildBatchStatisticsReport(rows, RUNS).measures.downtimeMs.p50 ?? 0)).toBe(
-      287,
-    );
+    expect(Math.round(measureDowntime(rows).p50 ?? 0)).toBe(287);
     // The shortest possible downtime is about half of the minimum election timeout, plus one round
     // of voting.
-    expect(buildBatchStatisticsReport(rows, RUNS).measures.downtimeMs.min).toBeGreaterThan(75);
+    expect(measureDowntime(rows).min).toBeGreaterThan(75);
   });
 
   it('150-200 ms: none of 1,000 crashes exceeds the paper’s 513 ms', () => {
     const wider = { ...scenario, params: { ...scenario.params, electionTimeoutMs: [150, 200] } };
-    const { downtimeMs } = buildBatchStatisticsReport(
-      runFirstElections(wider, raft, RUNS),
-      RUNS,
-    ).measures;
+    const downtimeMs = measureDowntime(runFirstElections(wider, raft, RUNS));
     expect(downtimeMs.max).toBeLessThan(513);
     expect(downtimeMs.p50).toBeLessThan(200);
   });
@@ -95,8 +94,7 @@ describe('the first of several timers: the Raft thesis, section 9.1', () => {
     // The minimum of four uniform values on [0, 1] has variance 4/150.
     const tolerance = 3 * 150 * Math.sqrt(4 / 150 / RUNS);
     expect(Math.abs(mean - 150 / 5)).toBeLessThan(tolerance);
-    const { downtimeMs } = buildBatchStatisticsReport(rows, RUNS).measures;
-    expect((downtimeMs.mean ?? 0).toFixed(1)).toBe('180.7');
+    expect((measureDowntime(rows).mean ?? 0).toFixed(1)).toBe('180.7');
   });
 
   it('fires in the first quarter of the range with probability 1 - (3/4)^4', () => {

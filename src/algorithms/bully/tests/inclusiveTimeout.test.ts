@@ -43,14 +43,14 @@ describe('the textbook variant', () => {
     const summary = runAndSummarize({ okWaitMs: 20 });
     expect(summary.messages.byType['COORDINATOR']).toBe(4);
     expect(summary.reigns.at(-1)).toMatchObject({ leader: 'n5', fromMs: 140 });
-    expect(summary.splitBrainMs).toBe(0);
+    expect(summary.twoActiveLeadersMs).toBe(0);
     expect(summary.properties.filter(({ assumed }) => !assumed)).toEqual([]);
     expect(summary.properties.filter(({ verdict }) => verdict !== 'holds')).toEqual([]);
   });
 
   it('has split brain when okWait is one microsecond shorter, and reports the reason', () => {
     const summary = runAndSummarize({ okWaitMs: 19.999 });
-    expect(summary.splitBrainMs).toBeGreaterThan(0);
+    expect(summary.twoActiveLeadersMs).toBeGreaterThan(0);
     expect(summary.properties.find(({ id }) => id === 'B1')?.why).toContain('19.999 ms');
   });
 
@@ -63,7 +63,7 @@ describe('the textbook variant', () => {
     const summary = runAndSummarize({ shortcut: true }, [
       { atMs: 1015, do: 'timeout', node: 'n5' },
     ]);
-    expect(summary.splitBrainMs).toBeGreaterThan(0);
+    expect(summary.twoActiveLeadersMs).toBeGreaterThan(0);
     expect(summary.properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
   });
 
@@ -89,9 +89,9 @@ describe('the Garcia-Molina variant', () => {
   it('accepts a reply that arrives at the deadline of a call', () => {
     const summary = runAndSummarize({ variant, okWaitMs: 20, pingWaitMs: 20 });
     expect(listLeaders(summary)).toEqual(['n6', 'n5']);
-    expect(summary.splitBrainMs).toBe(0);
+    expect(summary.twoActiveLeadersMs).toBe(0);
     expect(summary.properties.filter(({ assumed }) => !assumed)).toEqual([]);
-    expect(runAndSummarize({ variant, okWaitMs: 19.999 }).splitBrainMs).toBeGreaterThan(0);
+    expect(runAndSummarize({ variant, okWaitMs: 19.999 }).twoActiveLeadersMs).toBeGreaterThan(0);
   });
 
   it('accepts a NewCoordinator that arrives at the deadline of a halted node', () => {

@@ -3,6 +3,7 @@
  * using the real service's default settings.
  */
 import type { Algorithm, Command, CommandAction } from '../../../engine/protocol';
+import type { Totals } from '../../../measure/metrics';
 import type { Scenario } from '../../../scenario/types';
 import { runScenarioBatch } from '../../../experiments/batchRunner';
 
@@ -108,15 +109,9 @@ export function createOutageScenario(
 }
 
 /** The maximum times over all seeds, in milliseconds. */
-export interface OutageImpact {
-  readonly leaderlessMs: number;
-  readonly splitBrainMs: number;
-}
+export type OutageImpact = Pick<Totals, 'outageMs' | 'twoActiveLeadersMs'>;
 
-/**
- * Measures the worst effect of a fault over several seeds. The run's initial election does not
- * count as leaderless time.
- */
+/** Measures the worst effect of a fault over several seeds. */
 export function measureOutageImpact(
   scenario: Scenario,
   algorithm: Algorithm,
@@ -125,10 +120,8 @@ export function measureOutageImpact(
   const job = { scenario, firstSeed: 1, runs, election: 'first' } as const;
   const { rows } = runScenarioBatch(job, algorithm);
   return {
-    leaderlessMs: Math.max(
-      ...rows.map(({ leaderlessMs, downtimeMs }) => leaderlessMs - (downtimeMs ?? 0)),
-    ),
-    splitBrainMs: Math.max(...rows.map(({ splitBrainMs }) => splitBrainMs)),
+    outageMs: Math.max(...rows.map(({ afterFault }) => afterFault!.outageMs)),
+    twoActiveLeadersMs: Math.max(...rows.map(({ afterFault }) => afterFault!.twoActiveLeadersMs)),
   };
 }
 
@@ -149,11 +142,12 @@ function formatDuration(ms: number): string {
     : `for ${formatSeconds(ms)}`;
 }
 
-function formatImpact({ leaderlessMs, splitBrainMs }: OutageImpact): string {
-  const none =
-    leaderlessMs < MIN_NOTICEABLE_MS ? [] : [`no leader ${formatDuration(leaderlessMs)}`];
+function formatImpact({ outageMs, twoActiveLeadersMs }: OutageImpact): string {
+  const none = outageMs < MIN_NOTICEABLE_MS ? [] : [`no leader ${formatDuration(outageMs)}`];
   const two =
-    splitBrainMs < MIN_NOTICEABLE_MS ? [] : [`split brain ${formatDuration(splitBrainMs)}`];
+    twoActiveLeadersMs < MIN_NOTICEABLE_MS
+      ? []
+      : [`split brain ${formatDuration(twoActiveLeadersMs)}`];
   return [...none, ...two].join(', ') || 'no effect';
 }
 

@@ -82,7 +82,7 @@ it('gives the same results for any number of workers, with a leader crash in eve
     Array.from({ length: 40 }, (_, index) => String(index + 1)),
   );
   expect(point?.report.unfinished).toBe(0);
-  expect(point?.report.measures.downtimeMs.min).toBeGreaterThan(0);
+  expect(point?.report.measures.afterFault?.outageMs.min).toBeGreaterThan(0);
   expect(experimentStore.getState().progress).toBeNull();
 });
 
@@ -276,4 +276,24 @@ it.each([
     .map((line) => line.split(','));
   for (const { column, getValue } of getExperimentMetrics([report]))
     expect(Number(cells![header!.indexOf(column)]), column).toBe(getValue(report.perRun[0]!));
+});
+
+it('starts the CSV with the swept value and the cluster', async () => {
+  const clusters = ['A, the first', 'B'].map((name) => ({
+    name,
+    scenario: CRASH,
+    algorithm: raft,
+  }));
+  await runExperiment(
+    { ...REQUEST, runs: 1, clusters, over: { name: 'nodes', values: [3, 4] } },
+    createPoolFactory(() => createFakeWorker()),
+  );
+  const lines = buildExperimentCsv(experimentStore.getState()).split('\r\n');
+  expect(lines[0]).toMatch(/^nodes,cluster,seed,traceHash,/);
+  expect(
+    lines
+      .slice(1)
+      .map((line) => line.split(/,[0-9a-f]{32},/)[0])
+      .toSorted(),
+  ).toEqual(['3,"A, the first",1', '3,B,1', '4,"A, the first",1', '4,B,1']);
 });

@@ -1,5 +1,6 @@
 /** Changing the lease duration during a run must not give two holders. */
 import { expect, it } from 'vitest';
+import { getMetricAt } from '../../../../measure/released/lessonMetrics';
 import { buildRunSummary } from '../../../../session/runSummary';
 import { runScenarioDocument } from '../../../../session/testing/runScenarioDocument';
 
@@ -17,8 +18,8 @@ it('keeps the longer lease if the holder never learns that its shorter one was a
     ],
     untilMs: 12_000,
   });
-  const { properties, splitBrainMs, reigns } = buildRunSummary(run);
+  const { properties, reigns } = buildRunSummary(run);
   expect(properties.filter(({ verdict }) => verdict === 'bug')).toEqual([]);
-  expect(splitBrainMs).toBe(0);
+  expect(getMetricAt(run, 'splitBrainMs', run.frontier)).toBe(0);
   expect(reigns[1]?.fromMs).toBeGreaterThan(7000);
 });

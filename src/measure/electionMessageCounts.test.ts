@@ -2,12 +2,12 @@
  * Tests that `protocolMessages` matches the textbook counts and is available for every algorithm.
  */
 import { describe, expect, it } from 'vitest';
-import { loadAlgorithm, algorithmRegistry } from '../../algorithms/registry';
-import type { Algorithm, Command } from '../../engine/protocol';
-import type { Scenario } from '../../scenario/types';
-import { runToEnd } from '../../session/runToEnd';
-import { buildRunSummary } from '../../session/runSummary';
-import type { MessageCounts, Summary } from '../../session/runSummary';
+import { loadAlgorithm, algorithmRegistry } from '../algorithms/registry';
+import type { Algorithm, Command } from '../engine/protocol';
+import type { Scenario } from '../scenario/types';
+import { runToEnd } from '../session/runToEnd';
+import { buildRunSummary } from '../session/runSummary';
+import type { MessageCounts, Summary } from '../session/runSummary';
 
 type Setup = Omit<Scenario, 'v'>;
 

@@ -1,8 +1,8 @@
 /** Tests which attempts count as an election's rounds, and which elections are uncontested. */
 import { expect, it } from 'vitest';
-import { loadScenarioDocument } from '../../scenario/loadScenario';
-import { buildRunSummary } from '../../session/runSummary';
-import { runToEnd } from '../../session/runToEnd';
+import { loadScenarioDocument } from '../scenario/loadScenario';
+import { buildRunSummary } from '../session/runSummary';
+import { runToEnd } from '../session/runToEnd';
 
 async function listElections(document: object) {
   const loaded = await loadScenarioDocument({ v: 2, nodes: 3, ...document }, 'file');

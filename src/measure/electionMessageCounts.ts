@@ -1,8 +1,8 @@
-/** The released field `protocolMessages`: each election's messages as textbooks count them, up to the last announcement. */
-import type { Fact, NodeId, SentMessageRecord } from '../../engine/protocol';
+/** The field `protocolMessages`: each election's messages as textbooks count them, up to the last announcement. */
+import type { Fact, NodeId, SentMessageRecord } from '../engine/protocol';
 import { isUncontested } from './isUncontested';
-import { findMessageThatCausedEvent } from '../markElectionMessages';
-import type { RecordedRunView } from '../types';
+import { findMessageThatCausedEvent } from './markElectionMessages';
+import type { RecordedRunView } from './types';
 
 type Tally = Map<string, number>;
 

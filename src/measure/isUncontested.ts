@@ -1,5 +1,5 @@
 /** Tells a passing doubt about the leader from a real election. */
-import type { ElectionRecord, LeadershipPeriodRecord } from '../electionHistory';
+import type { ElectionRecord, LeadershipPeriodRecord } from './electionHistory';
 
 /** True if a node only lost sight of the leader: no round began, and no leadership began or ended. */
 export function isUncontested(
