@@ -274,14 +274,17 @@ export function runComparisonBatch(
       const swapped = swaps[index];
       const { commands = [] } = applyLeaderSwap(scenarios[index] as Scenario, swapped);
       const { rows, stopped, broken } = batch.run(seed, election, { ...own, commands });
+      const measured = measurements[index] as RunMeasurements;
+      const { ongoing } = measured.afterFault;
       const more = {
-        ...measurements[index],
+        ...measured,
+        ...(ongoing.length > 0 && { ongoing }),
         ...own,
         measuredUntilMs: (settledUs - shiftUs) / 1000,
         recovered: recovered[index] === true,
         ...(swapped && { swapped }),
       };
-      results[index]?.rows.push(...rows.map((row) => ({ ...row, ...more })));
+      results[index]?.rows.push(...rows.map(({ ongoing: _, ...row }) => ({ ...row, ...more })));
       results[index]?.stopped.push(...stopped);
       results[index]?.broken.push(...broken);
     }

@@ -46,6 +46,14 @@ const FILES: { readonly [name: string]: object } = {
     nodes: 3,
     commands: [{ atMs: 100, do: 'pause', node: ['follower', 'follower'] }],
   },
+  // The master stays established while the lock has no holder.
+  'primary.json': {
+    v: 2,
+    algorithm: 'chubby',
+    nodes: 3,
+    params: { sessionLeaseMs: 1200, lockDelayMs: 3000 },
+    commands: [{ atMs: 2500, do: 'crash', node: 'c1' }],
+  },
   'halves.json': {
     v: 2,
     algorithm: 'bully',
@@ -128,6 +136,14 @@ describe('compare', () => {
       const replay = JSON.parse((await runInMemory('run', measuredLink)).out);
       expect(replay).toMatchObject({ afterFault, outageMs, twoActiveLeadersMs });
     }
+  });
+
+  it('does not censor an outage that ends after `untilMs`', async () => {
+    const { clusters } = await compare('primary.json', 'primary.json', '--runs', '3', '--vary');
+    const { perRun, measures } = clusters[0]!;
+    expect(perRun.some((row) => row.measuredUntilMs > row.untilMs)).toBe(true);
+    expect(perRun.flatMap(({ ongoing = [] }) => ongoing)).toEqual([]);
+    expect(measures.outageMs?.max).toBe(Math.max(...perRun.map(({ outageMs }) => outageMs!)));
   });
 
   it('keeps the roles of an exercise', async () => {
