@@ -401,6 +401,15 @@ class SessionImpl implements Session {
     this.undone.length = 0;
   }
 
+  bookmark(): () => void {
+    const [version, done, undone] = [this.version(), [...this.done], [...this.undone]];
+    return () => {
+      this.goTo(version, -1);
+      this.done.splice(0, Infinity, ...done);
+      this.undone.splice(0, Infinity, ...undone);
+    };
+  }
+
   get canUndo(): boolean {
     return this.done.length > 0;
   }

@@ -156,6 +156,8 @@ export interface Session extends RunView {
   amend(commands: readonly Command[], untilMs?: number): boolean;
   /** Changes the name, the comments or `resultOnly`, as one undo step. The events and the playhead stay. */
   annotate(changes: RunAnnotations): void;
+  /** Returns a function that brings back the run, the playhead and the undo history as they are now. */
+  bookmark(): () => void;
   undo(): UndoableChange | null;
   redo(): UndoableChange | null;
   readonly canUndo: boolean;

@@ -62,6 +62,7 @@ export type SessionKey =
   | 'puzzleMoves'
   | 'quiz'
   | 'reloaded'
+  | 'replacedRun'
   | 'simulate'
   | 'simulateSavedId'
   | 'unsavedDrafts'

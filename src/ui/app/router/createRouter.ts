@@ -12,9 +12,9 @@ import type { AppId, Commit, HistoryEntry, Router } from '../../state/context/ro
 import type { OpenCause, PageId } from '../../state/modes/modeTransitions';
 import { isLessonMode } from '../../state/modes/modeTransitions';
 import { loadRunLink } from '../../state/persistence/openRuns';
-import type { Branch } from '../../state/stores/branchStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { clearModeNotices, notifyLoadFailed } from '../../state/stores/noticeStore';
+import { replacedRunStore } from '../../state/stores/replacedRunStore';
 import {
   coverEntry,
   listenForNavigation,
@@ -168,8 +168,8 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     if (plays) apps.simulate.controls.play();
   };
 
-  const loadBranch = async (link: string, branch: Branch, how?: 'revisit'): Promise<Commit> =>
-    (await import('./restoreBranch')).loadBranch(apps.branch, link, branch, how);
+  const loadBranch = async (link: string, entry: HistoryEntry, how?: 'revisit'): Promise<Commit> =>
+    (await import('./restoreBranch')).loadBranch(apps.branch, link, entry, how);
   const loadUrl = async (): Promise<Commit> => {
     const route = readRoute();
     // Drops a change that is still loading for the run that the user is leaving.
@@ -197,7 +197,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     } else getApp().mode.beginLoad();
     autosave.leave();
     await open(async () => {
-      const commit = await loadBranch(hash, branch, 'revisit').catch(() => notifyLoadFailed);
+      const commit = await loadBranch(hash, entry, 'revisit').catch(() => notifyLoadFailed);
       return () => {
         commit();
         writePageUrl('replace', href, entry);
@@ -239,6 +239,7 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     return navigate(parseRunRoute(savedRun), {
       showsCode: false,
       savedId: readSessionStorage('simulateSavedId'),
+      replacedRun: replacedRunStore.read(),
     });
   };
 
@@ -277,13 +278,14 @@ export function createRouter(apps: PageRouter['apps'], clear: PageRouter['clear'
     departure = { wasPlaying, savedRun: readSessionStorage('simulate') };
   };
   const start: PageRouter['start'] = async (restorePage) => {
-    const { branch } = readEntry();
+    const entry = readEntry();
+    const { branch } = entry;
     const { hash } = readPageUrl();
     const link = (branch && takeUrlFragmentForReload(hash)) ?? hash;
     if (branch) writePageUrl('replace', branch.url, branch.entry);
     await openFirstUrl();
     await restorePage?.();
-    if (branch) (await loadBranch(link, branch))();
+    if (branch) (await loadBranch(link, entry))();
   };
 
   return {

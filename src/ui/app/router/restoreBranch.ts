@@ -2,10 +2,9 @@
 import { replaceRun } from '../../state/actions/replaceRun';
 import type { App } from '../../state/context/appContext';
 import { getShownApp } from '../../state/context/currentMode';
-import type { Commit } from '../../state/context/routerTypes';
+import type { Commit, HistoryEntry } from '../../state/context/routerTypes';
 import { loadLinkCodec, loadRunLink, loadScenarioCode } from '../../state/persistence/openRuns';
 import { advanceToTimeOf } from '../../state/player/seekToStart';
-import type { Branch } from '../../state/stores/branchStore';
 import { waitForSceneOpen } from '../../features/lesson/control/waitForSceneOpen';
 import { parseRunRoute } from '../../lib/route';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -14,9 +13,10 @@ import { pageStore } from '../../state/stores/globalUiStore';
 export async function loadBranch(
   app: App,
   link: string,
-  { start, undetecting }: Branch,
+  { branch, replacedRun = null }: HistoryEntry,
   how?: 'revisit',
 ): Promise<Commit> {
+  const { start, undetecting } = branch!;
   const route = parseRunRoute(link);
   await waitForSceneOpen(getShownApp(app));
   const read = await (await loadLinkCodec()).loadRunFromLink(route.fragment);
@@ -29,6 +29,7 @@ export async function loadBranch(
   return () => {
     replaceRun(app, read.value, 'open', at?.event);
     advanceToTimeOf(app.session, at);
+    app.stores.view.setState({ replacedRun });
     compare?.(app, true, 'revise');
     app.router.showBranch({ start, undetecting }, how);
   };

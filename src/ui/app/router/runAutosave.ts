@@ -10,6 +10,7 @@ import type { UrlSync } from '../../state/player/urlSync';
 import { createUrlSync } from '../../state/player/urlSync';
 import { linkedAssignmentStore, selectedLabStore } from '../../state/programs/assignmentLink';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { replacedRunStore } from '../../state/stores/replacedRunStore';
 import { readPageUrl, readRoute } from './browserHistory';
 import { loadLinkCodec } from '../../state/persistence/openRuns';
 import { getLessonStore } from '../../state/stores/lessonStore';
@@ -46,6 +47,7 @@ export function createRunAutosave(getApp: () => App, isAtShownUrl: () => boolean
     writeWork(app.runAccess.content(false), fragment, isChanged);
     // After a reload on another page, Simulate opens this.
     if (getCurrentPage(app) !== 'simulate') return;
+    replacedRunStore.save(app.stores.view.getState().replacedRun);
     writeSessionStorage('simulate', fragment);
     writeSessionStorage('simulateSavedId', app.session.savedAs?.id ?? '');
   };

@@ -370,12 +370,9 @@ describe('leaving a mode', () => {
     });
   });
 
-  it.each([
-    ['violation', 'violation'],
-    ['overview', null],
-  ] as const)(
+  it.each(['violation', 'overview'] as const)(
     'reopens a story after a comparison only if it was shown (%s)',
-    async (panel, after) => {
+    async (panel) => {
       const { app } = await openTab();
       await OPENERS['counterexample']!(app);
       app.stores.view.setState({ panel });
@@ -383,7 +380,7 @@ describe('leaving a mode', () => {
       getComparison(app)!.leave();
       await settle();
       expect(app.mode.getState().kind).toBe('counterexample');
-      expect(app.stores.view.getState().panel).toBe(after);
+      expect(app.stores.view.getState().panel).toBe(panel);
     },
   );
 

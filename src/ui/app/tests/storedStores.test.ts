@@ -15,6 +15,7 @@ import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import { createDraft } from '../../pages/simulate/new-exercise/exerciseDraft';
 import { exerciseFormStore } from '../../pages/simulate/new-exercise/storedDrafts';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
+import { replacedRunStore } from '../../state/stores/replacedRunStore';
 import { practiceStore } from '../../state/stores/practiceStore';
 import { resultsStore } from '../../state/review/questionResults';
 import { ownHomeworkStore } from '../../state/stores/ownHomework';
@@ -46,6 +47,11 @@ const EXAMPLES: Record<string, ReturnType<typeof example>> = {
     experimentFormStore,
     { ...experimentFormStore.declaration.initial, over: 'nodes', values: '3, 4' },
     { ...experimentFormStore.declaration.initial, runs: 100 },
+  ),
+  replacedRun: example(
+    replacedRunStore,
+    { scenario: { v: 2, algorithm: 'raft', nodes: 3 }, position: { event: 0, us: 0 } },
+    { scenario: { v: 2, algorithm: 'ring', nodes: 4 }, position: { event: 2, us: 9 } },
   ),
   lessonEditor: example(
     editorPlaceStore,

@@ -113,7 +113,9 @@ export function applySameFaultsToComparedRuns(
   const own = isUnchanged
     ? { scenario: endless, leftOut: 0 }
     : addManualCommands(first, run, manual, delayUs);
-  if (!isUnchanged || manual.length > 0 || untilMs !== undefined) run.open(own.scenario, algorithm);
+  // Reopening also ends the autosave, so that later faults stay out of a saved scenario.
+  if (!isUnchanged || manual.length > 0 || untilMs !== undefined || run.savedAs)
+    run.open(own.scenario, algorithm);
   const copies = rest.map((other) =>
     addManualCommands(
       { ...other, scenario: retargetFaultsToClusterLeader(other, first) },

@@ -1,8 +1,4 @@
-/**
- * Starts and changes comparisons. Every change keeps the other clusters and the faults.
- * Compare all five replaces Simulate's run, which waits as `replacedRun` in the view store and the
- * history entry until the user exits.
- */
+/** Starts and changes comparisons. Every change keeps the other clusters and the faults. */
 import { hasSetup } from '../../../scenario/library/algorithmEntries';
 import { menuEntries } from '../../../scenario/library/algorithmCatalog';
 import {
@@ -23,7 +19,7 @@ import type { ComparedCluster } from '../../../session/alignComparedClusterLeade
 import { isTiedToRun } from '../../../session/commands/faultIntent';
 import type { ActiveComparison, App } from '../../state/context/appContext';
 import { getComparison } from '../../state/context/currentMode';
-import { getReplacedRun } from './exitComparison';
+import { captureRun } from './exitComparison';
 import { loadClusters, openAsGiven } from './openClusters';
 import { startComparison } from './startComparison';
 
@@ -43,11 +39,7 @@ export async function compareAllFive(own: App): Promise<void> {
     FIVE_WAYS.map((scenario) => ({ ...scenario, commands })),
   );
   if (clusters === null) return;
-  const { simulate } = own.router.apps;
-  const replacedRun = getReplacedRun(simulate) ?? {
-    scenario: simulate.runAccess.content(false).scenario,
-    position: simulate.session.playhead,
-  };
+  const replacedRun = captureRun(own.router.apps.simulate);
   const app = await openAsGiven(
     own,
     matchAll(clusters, FIVE_WAYS_DETECTION_MS),

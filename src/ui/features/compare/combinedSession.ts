@@ -180,6 +180,10 @@ export class CombinedSession implements Session {
     throw new Error('A comparison has no name or comments');
   }
 
+  bookmark(): () => void {
+    throw new Error('Only a single run can be bookmarked');
+  }
+
   open(): void {
     throw new Error('Exit the comparison before opening another run');
   }

@@ -168,6 +168,7 @@ export function createComparisonControls(
     redo: () => applyHistoryChange(() => together.redo()),
     canUndo: () => together.canUndo,
     canRedo: () => together.canRedo,
+    bookmark: own.controls.bookmark,
     newSeed: () => edit({ seed: generateSeed() }),
     edit,
   };

@@ -26,7 +26,7 @@ import { listCommandEnds } from '../../../session/commands/listCommandEnds';
 import { editAllScenarios, loadClusters } from './openClusters';
 import { createPlaybackDriver } from '../../state/player/playbackDriver';
 import { advanceToTimeOf } from '../../state/player/seekToStart';
-import { exitComparison } from './exitComparison';
+import { captureRun, exitComparison } from './exitComparison';
 import { createGestureState } from '../../state/context/gestureState';
 import type { RunStores } from '../../state/stores/createRunStores';
 import { createRunStores } from '../../state/stores/createRunStores';
@@ -249,6 +249,7 @@ export function startComparison(
     return simulate.controls.changed('edited');
   }
   controls.pause();
+  const replacedRun = cause === 'open' ? captureRun(own) : stores.view.getState().replacedRun;
   const compared = applySameFaultsToComparedRuns(
     session,
     algorithm,
@@ -271,6 +272,7 @@ export function startComparison(
     playing: cause === 'open' && !isExercise && !prefersReducedMotion(),
     cause,
   });
+  stores.view.setState({ replacedRun });
   if (leftOut > 0)
     showNotice({ key: 'compare.leftOut', values: { count: leftOut }, tone: 'info', way: null });
   controls.changed(isChanged ? 'opened' : 'edited');
@@ -296,6 +298,12 @@ export function openRunsSideBySide(
   );
   const { playing } = own.stores.player.getState();
   own.controls.pause();
+  const replacedRun = cause === 'open' && captureRun(own);
+  if (replacedRun && own.session.savedAs !== null) {
+    // Reopening ends the autosave, so that faults in the comparison stay out of the saved scenario.
+    own.session.open(replacedRun.scenario, own.session.algorithm, replacedRun.position.event);
+    advanceToTimeOf(own.session, replacedRun.position);
+  }
   const ledUs = findTimeWhenAllClustersHaveLeader(
     [own.session, ...others].map(({ scenario }) => scenario),
     [own.session, ...others].map(({ algorithm }) => algorithm),
@@ -305,5 +313,6 @@ export function openRunsSideBySide(
   if (!keepPosition && !isExercise && own.session.playhead.event === 0)
     together.seekUs(ledUs + SETTLED_US);
   showComparison(own, { together, ledUs }, { playing, cause, others });
+  if (replacedRun) own.stores.view.setState({ replacedRun });
   if (differs) showNotice({ key: 'compare.diverged', values: {}, tone: 'alert', way: null });
 }

@@ -40,13 +40,15 @@ function openBranch(from: App, derive: (cluster: App) => RunBranch): readonly Ap
   const comparison = getComparison(from);
   const runs = listClusters(from).map(derive);
   const { scenario, playhead } = runs[0]!;
-  const { messages, positions, zoom, seenBy, panel } = stores.view.getState();
+  const { messages, positions, zoom, seenBy, panel, replacedRun } = stores.view.getState();
   const { pace, playing } = getActiveApp(from).stores.player.getState();
   const { node } = stores.selection.getState();
   replaceRun(app, { scenario, algorithm: session.algorithm }, 'open', playhead.event);
   app.session.advanceTo(playhead.us, 0);
   app.stores.view.setState({ messages, positions, zoom, seenBy });
   app.stores.view.setState({ panel: panel === 'violation' ? null : panel });
+  // A comparison that began in the branch keeps its way back.
+  if (from === app) app.stores.view.setState({ replacedRun });
   // The script's speed suits only the moment that it shows.
   if (pace !== session.scenario.view?.pace) app.stores.player.setState({ pace });
   selectNode(app.stores.selection, node);

@@ -19,7 +19,7 @@ export interface HistoryEntry {
   readonly savedId?: string | null;
   /** Set if the URL is that of a branch. */
   readonly branch?: Branch;
-  readonly replacedRun?: ReplacedRun;
+  readonly replacedRun?: ReplacedRun | null;
   /** Set in the copy of an entry that a dialog has added. The original has the same number in `coveredBy`. */
   readonly covers?: number | undefined;
   readonly coveredBy?: number;

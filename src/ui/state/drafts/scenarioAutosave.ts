@@ -3,13 +3,13 @@
  * to an outdated version, as after Back or beside another tab, is saved as a copy.
  */
 import { getPlacedComments } from '../../../comments/placeComments';
-import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { parseJson } from '../../../scenario/parsing/parseJsonText';
 import { stringifySorted } from '../../../scenario/schema/canonicalKeyOrder';
 import type { Scenario } from '../../../scenario/types';
 import { validateScenario } from '../../../scenario/validation/validateScenario';
 import type { SavedAs, Session } from '../../../session/types';
 import { generateRandomId } from '../../lib/randomId';
+import type { Run } from '../actions/replaceRun';
 import type { App } from '../context/appContext';
 import { showNotice } from '../stores/noticeStore';
 import { formatCopyName } from './browserDrafts';
@@ -117,7 +117,7 @@ export function startAutosave(app: App): void {
 }
 
 /** Returns the `SavedAs` for a run that is about to open as the scenario `id`, or null if that is deleted. */
-export function resumeSaving(app: App, id: string, loaded: LoadedScenario): SavedAs | null {
+export function resumeSaving(app: App, id: string, loaded: Run): SavedAs | null {
   const entry = readEntry(scenarioStorage, id);
   if (entry === null) return null;
   startAutosave(app);

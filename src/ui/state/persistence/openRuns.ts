@@ -10,6 +10,7 @@ import type { LoadedScenario } from '../../../scenario/loadScenario';
 import { notifyLoadFailed, showNotice } from '../stores/noticeStore';
 import type { LoadError } from '../stores/globalUiStore';
 import { pageStore } from '../stores/globalUiStore';
+import { replacedRunStore } from '../stores/replacedRunStore';
 import { getRoundEndUs, getRoundNumber, getStartEvent } from '../../../narration/rounds/rounds';
 import { isSmallPage } from '../../lib/pageWidth';
 import type { BrowserHistoryMode, OpenScenarioOptions } from '../context/runOpenSaveApiTypes';
@@ -180,7 +181,9 @@ export async function loadRunLink(
     const position = at?.event ?? scenario.view?.at;
     const savedAs = saving ? saving.resumeSaving(router.apps.simulate, savedId, loaded) : null;
     const app = showRun(origin, { ...loaded, savedAs }, 'open', position, showsCode && !savedAs);
-    app.stores.view.setState({ replacedRun: entry.replacedRun ?? null });
+    // The page may have unloaded before it wrote the comparison's entry.
+    const { replacedRun = historyMode === 'again' ? replacedRunStore.read() : null } = entry;
+    app.stores.view.setState({ replacedRun });
     if (source.kind === 'run') runFragments.set(app.session, source.fragment);
     const isOwnRun = 'showsCode' in entry;
     if (entry.showsCode && source.kind === 'run' && source.lab)

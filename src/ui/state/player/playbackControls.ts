@@ -47,6 +47,7 @@ export type PlaybackControls = Omit<
   | 'redo'
   | 'canUndo'
   | 'canRedo'
+  | 'bookmark'
   | 'newSeed'
   | 'edit'
 >;

@@ -79,6 +79,8 @@ export interface RunControls {
   redo(): void;
   canUndo(): boolean;
   canRedo(): boolean;
+  /** Like the session's, but with the node moves in the undo history. */
+  bookmark(): () => void;
   /** Moves to the end of a round, or to the start for round 0. Stays if `chooseRound` returns null. */
   stepToRound(chooseRound: (session: Session) => number | null): void;
   /** Plays the run from the start. */
@@ -211,6 +213,7 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     redo: undoManager.redo,
     canUndo: undoManager.canUndo,
     canRedo: undoManager.canRedo,
+    bookmark: undoManager.bookmark,
     changed: (what) => {
       if (what === 'opened' || what === 'entered') {
         ports.player.cancelSeek();

@@ -27,6 +27,7 @@ export interface UndoManager {
   redo(): void;
   canUndo(): boolean;
   canRedo(): boolean;
+  bookmark(): () => void;
 }
 
 /** Nothing changes a saved scenario while it is presented. */
@@ -92,6 +93,13 @@ export function createUndoManager({
       if (canUndo()) applyStep(history.undo(session.canUndo), -1);
     },
     redo: () => applyStep(history.redo(canRedoRunChange()), 1),
+    bookmark: () => {
+      const [restoreRun, moves] = [session.bookmark(), structuredClone(history)];
+      return () => {
+        restoreRun();
+        Object.assign(history, structuredClone(moves));
+      };
+    },
     canUndo,
     canRedo: () => history.canRedo(canRedoRunChange()),
   };

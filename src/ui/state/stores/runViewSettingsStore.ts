@@ -7,6 +7,7 @@ import type { StoreApi } from 'zustand/vanilla';
 import type { NodeId } from '../../../engine/protocol';
 import type { Scenario } from '../../../scenario/types';
 import type { Session } from '../../../session/types';
+import type { Branch } from './branchStore';
 
 export type PanelId = 'overview' | 'steps' | 'node' | 'checks' | 'violation';
 
@@ -14,6 +15,14 @@ export type PanelId = 'overview' | 'steps' | 'node' | 'checks' | 'violation';
 export interface ReplacedRun {
   readonly scenario: Scenario;
   readonly position: Session['playhead'];
+  /** Its entry in My scenarios. */
+  readonly savedId?: string | undefined;
+  readonly panel?: PanelId | null;
+  /** The property that it violates, if it is a counterexample. */
+  readonly explained?: string | undefined;
+  readonly branch?: Branch | null;
+  /** The answers to its exercise. */
+  readonly attempt?: object | null;
 }
 
 export interface ViewState {
