@@ -32,6 +32,7 @@ import { restorePresentationIfSaved } from './ui/features/present/presentationLa
 import { isMoodleFile, isScormPackage } from './ui/lib/detectHosting';
 import { reloadOnStaleChunk } from './ui/lib/reloadOnStaleChunk';
 import { tolerateTranslation } from './ui/lib/tolerateTranslation';
+import { reopenExperimentsAfterReload } from './ui/state/stores/experimentChoiceStore';
 import { promptBeforeLosingWork } from './ui/lib/unsavedWork';
 import { followStoredStores } from './ui/lib/storedStore';
 import { passSpaceToPageAfterClick } from './ui/lib/spaceAfterClick';
@@ -77,6 +78,7 @@ async function boot(): Promise<void> {
   );
   if (scorm !== null) return scorm.startScormPlayer(app, root);
   await start(() => restorePresentationIfSaved(app));
+  reopenExperimentsAfterReload();
   bindShortcuts(app);
   bindFileDropAndPaste(app);
   warnOnInputTruncation();

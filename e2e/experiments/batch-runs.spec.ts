@@ -76,6 +76,46 @@ test('runs are plotted, opened, stopped and swept over a parameter', FULL, async
   });
 });
 
+test('a reload brings back the chart of each kind of experiment', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const batch = new BatchRunDialog(conclave);
+  const expectSameAfterReload = async (): Promise<void> => {
+    await expect(batch.saveCsv).toBeVisible();
+    await expect(batch.progress).toHaveCount(0);
+    const before = await batch.dialog.textContent();
+    await page.reload();
+    await expect(batch.dialog).toHaveText(before!);
+  };
+  await conclave.open();
+  await page.keyboard.press('c');
+  await batch.open();
+  await chooseOption(batch.runs, '100');
+  await batch.run.click();
+  await expectSameAfterReload();
+
+  await batch.chooseKind('Parameter sweep');
+  await chooseOption(batch.sweep, 'electionTimeoutMs');
+  await batch.values.fill('[150,200], [200,400]');
+  await batch.run.click();
+  await batch.metric.click();
+  await page.getByRole('option').nth(1).click();
+  await expectSameAfterReload();
+
+  await batch.chooseKind('Message complexity');
+  await batch.nodeCounts.fill('3, 4');
+  await chooseOption(batch.dialog.getByRole('combobox', { name: 'Algorithms' }), 'rings');
+  await expect(batch.chart).toHaveAccessibleName(/Franklin/);
+  await batch.dialog.getByText('Logarithmic scale').click();
+  await expectSameAfterReload();
+  await expect(batch.dialog.getByLabel('Logarithmic scale')).toBeChecked();
+
+  await page.keyboard.press('Escape');
+  await expect(batch.dialog).toHaveCount(0);
+  await page.reload();
+  await expect(conclave.nodes).toHaveCount(5);
+  await expect(batch.dialog, 'a closed dialog stays closed').toHaveCount(0);
+});
+
 test('split brain that never ends is shown as such', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const batch = new BatchRunDialog(conclave);

@@ -180,7 +180,9 @@ test('Compare all five opens before the partition, which splits three of them', 
     /300.ms after a heartbeat.*>100 runs</s,
   );
   await page.keyboard.press('Escape');
-  await expect(conclave.button('Show one run')).toBeVisible();
+  await page.reload();
+  await expect(conclave.button('Show one run'), 'a reload keeps the results').toBeVisible();
+  expect((await comparison.readMetrics('Bully'))['Two active leaders']).toBe('100 runs');
   await conclave.button('Heal').click();
   await expect(conclave.button('Run 100 times'), 'an action brings the bars back').toBeVisible();
 });

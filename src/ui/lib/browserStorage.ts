@@ -52,6 +52,8 @@ export type SessionKey =
   | 'draft'
   | 'exerciseAttempt'
   | 'exerciseForm'
+  | 'experiment'
+  | 'experimentChoice'
   | 'experimentForm'
   | 'followedProgram'
   | 'leaving'

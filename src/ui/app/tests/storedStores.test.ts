@@ -1,6 +1,8 @@
 /** Gives every declaration of stored state damaged data, full storage and a second tab. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { experimentFormStore } from '../../features/experiments/experimentFormStore';
+import { latestExperimentStore } from '../../features/experiments/latestExperiment';
+import { experimentChoiceStore } from '../../state/stores/experimentChoiceStore';
 import { unsharedScenesStore } from '../../features/lesson-editor/drafts/questionNumbers';
 import { editorPlaceStore } from '../../features/lesson-editor/panel/editorPlace';
 import { puzzleMoveStore } from '../../features/lesson/control/savedMoves';
@@ -32,6 +34,14 @@ const example = <T>(store: StoredStore<T>, first: T, second: T) => ({
 
 const TEST_PLAN = { stage: 'test', seed: '1', keys: ['practice bully OK messages'] } as const;
 
+const EXPERIMENT = {
+  clusters: [{ name: 'Raft', scenario: { v: 2, algorithm: 'raft', nodes: 3 } }],
+  runs: 100,
+  randomizeFaultTimes: true,
+  checkProperties: false,
+  over: { name: 'nodes', values: [3, 4] },
+} as const;
+
 const EXAMPLES: Record<string, ReturnType<typeof example>> = {
   answerDrafts: example(
     answerDraftStore,
@@ -42,6 +52,12 @@ const EXAMPLES: Record<string, ReturnType<typeof example>> = {
     puzzleMoveStore,
     { 1: [{ do: 'crash', node: 'n1' }] },
     { 2: [{ do: 'deliver', message: 'n1>n2#0' }] },
+  ),
+  experiment: example(latestExperimentStore, EXPERIMENT, { ...EXPERIMENT, stoppedAfter: 3 }),
+  experimentChoice: example(
+    experimentChoiceStore,
+    { kind: 'sweep' },
+    { kind: 'runs', metric: 'a' },
   ),
   experimentForm: example(
     experimentFormStore,

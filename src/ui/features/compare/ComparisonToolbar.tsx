@@ -10,7 +10,7 @@ import {
   ShieldCheck,
 } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import {
@@ -32,7 +32,14 @@ import { MenuButton } from '../menus/MenuButton';
 import { PageActionMenuItem } from '../menus/pageMenuItems';
 import { openDialog } from '../settings/RunSetupPickers';
 import { changeDetection, compareAllFive } from './changeComparison';
-import { RUN_COUNT, findManyRuns, manyRunsStore, runManyTimes, showBars } from './manyRuns';
+import {
+  RUN_COUNT,
+  findManyRuns,
+  manyRunsStore,
+  restoreManyRuns,
+  runManyTimes,
+  showBars,
+} from './manyRuns';
 import { describeDetection, formatSilence } from './summarizeComparison';
 
 const CHEVRON = <ChevronDown size={16} aria-hidden />;
@@ -52,6 +59,7 @@ export function ComparisonToolbar({ now }: { readonly now: ActiveComparison }): 
   const progress = useStore(experimentStore, (state) => Math.floor(100 * (state.progress ?? 0)));
   useStore(manyRunsStore);
   const many = useStore(stores.player, () => findManyRuns(runs));
+  useEffect(() => restoreManyRuns(now), [now]);
   const runMany = (): void => {
     controls.pause();
     void runManyTimes(runs, getComparedClusters(now.sides));

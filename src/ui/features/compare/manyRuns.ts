@@ -2,9 +2,16 @@
 import { createStore } from 'zustand/vanilla';
 import type { BatchStatisticsReport } from '../../../experiments/statistics';
 import type { RunView } from '../../../session/types';
+import type { ActiveComparison } from '../../state/context/appContext';
 import { showNotice } from '../../state/stores/noticeStore';
-import { experimentStore, runExperiment } from '../experiments/experimentStore';
+import { experimentStore, hasExperiment, runExperiment } from '../experiments/experimentStore';
+import {
+  latestExperimentStore,
+  serializeScenarios,
+  updateLatestExperiment,
+} from '../experiments/latestExperiment';
 import type { ExperimentCluster } from '../experiments/planExperiment';
+import { getComparedClusters } from '../experiments/useClusters';
 
 export const RUN_COUNT = 100;
 
@@ -19,7 +26,10 @@ export const manyRunsStore = createStore<{ readonly shown: ManyRuns | null }>(()
   shown: null,
 }));
 
-export const showBars = (): void => manyRunsStore.setState({ shown: null });
+export function showBars(): void {
+  manyRunsStore.setState({ shown: null });
+  updateLatestExperiment({ shownAtUs: undefined });
+}
 
 const getMoment = ({ commands, playhead }: RunView): string =>
   JSON.stringify([playhead.us, commands.map(({ command }) => command)]);
@@ -35,13 +45,15 @@ export async function runManyTimes(
 ): Promise<void> {
   const shown = { runs, moment: getMoment(runs[0]!), reports: null };
   manyRunsStore.setState({ shown });
-  await runExperiment({
+  const finished = runExperiment({
     clusters,
     runs: RUN_COUNT,
     randomizeFaultTimes: true,
     checkProperties: false,
     over: null,
   });
+  updateLatestExperiment({ shownAtUs: runs[0]!.playhead.us });
+  await finished;
   if (manyRunsStore.getState().shown !== shown) return;
   const { clusters: measured, points, problems, failed } = experimentStore.getState();
   const reports = points.map(({ report }) => report);
@@ -53,4 +65,14 @@ export async function runManyTimes(
   const why = failed ?? (problems[0] && `${problems[0].problem} ${problems[0].hint}`);
   if (why !== undefined)
     showNotice({ key: 'compare.runsFailed', values: { why }, tone: 'alert', way: null });
+}
+
+/** Shows the results again if this comparison showed them before a reload. */
+export function restoreManyRuns({ sides }: ActiveComparison): void {
+  const latest = latestExperimentStore.read();
+  const runs = sides.map(({ app }) => app.session);
+  if (hasExperiment() || latest?.shownAtUs !== runs[0]!.playhead.us) return;
+  const clusters = getComparedClusters(sides);
+  if (serializeScenarios(latest.clusters) === serializeScenarios(clusters))
+    void runManyTimes(runs, clusters);
 }

@@ -1,5 +1,6 @@
 /** Repeats the open run with many seeds, and shows the results as a chart and a table. */
 import type { ReactNode } from 'react';
+import { useEffect } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { PublishedCurve } from '../../../engine/protocol';
@@ -16,7 +17,11 @@ import type { App } from '../../state/context/appContext';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { listExerciseDifferences } from '../../../session/exercises/exerciseDifferences';
-import { experimentChoiceStore, openExperiments } from '../../state/stores/experimentChoiceStore';
+import {
+  chooseExperiment,
+  experimentChoiceStore,
+  openExperiments,
+} from '../../state/stores/experimentChoiceStore';
 import { Button } from '../../components/Button';
 import { Select } from '../../components/forms/Select';
 import { Table } from '../../components/Table';
@@ -32,12 +37,12 @@ import { describeFaults, getSweepLabel, listSweepHints } from './experimentLabel
 import type { ExperimentMetric } from './experimentMetrics';
 import { getExperimentMetrics } from './experimentMetrics';
 import type { ExperimentState, ExperimentResultGroup } from './experimentStore';
-import { experimentStore, hasSeveralClusters } from './experimentStore';
+import { experimentStore, hasSeveralClusters, restoreExperiment } from './experimentStore';
 import { ExperimentForm } from './ExperimentForm';
 import { updateExperimentForm } from './experimentFormStore';
 import { PropertyResults } from './PropertyResults';
 import { listPercentileHeaders, PercentileCells } from './PercentileColumns';
-import type { ExperimentCluster } from './planExperiment';
+import { serializeScenarios } from './latestExperiment';
 import { useClusters } from './useClusters';
 import { useMetricNameFormatter } from './useMetricFormatters';
 import type { TimeFormatter } from '../../../i18n/timeFormatter';
@@ -72,6 +77,7 @@ export function BatchRuns({ isSweep }: { readonly isSweep: boolean }): ReactNode
     ({ over, points }) => points.length > 0 && (over !== null) !== isSweep,
   );
   const { t } = useTranslation();
+  useEffect(() => void restoreExperiment(isSweep), [isSweep]);
   const isExercise = useApp().session.scenario.timing === 'textbook';
   const [first, ...others] = useComparison()?.sides ?? [];
   const names = others
@@ -100,9 +106,6 @@ export function BatchRuns({ isSweep }: { readonly isSweep: boolean }): ReactNode
     </>
   );
 }
-
-const serializeScenarios = (clusters: readonly ExperimentCluster[]): string =>
-  JSON.stringify(clusters.map(({ scenario }) => scenario));
 
 /** Results outlive the run that they were measured for. */
 function EarlierResultsNote(): ReactNode {
@@ -153,7 +156,7 @@ function ExperimentResults(): ReactNode {
         layout="row"
         value={metric.id}
         options={metrics.map((one) => ({ value: one.id, label: getMetricName(one) }))}
-        onChange={(chosen) => experimentChoiceStore.setState({ metric: chosen })}
+        onChange={(chosen) => chooseExperiment({ metric: chosen })}
       />
       <p>
         <strong>{faults}</strong> {about}

@@ -15,7 +15,7 @@ import { useApp } from '../../state/context/appContext';
 import { experimentFormStore, RUN_COUNTS, updateExperimentForm } from './experimentFormStore';
 import { getSweepLabel } from './experimentLabels';
 import { experimentStore, runExperiment, stopExperiment } from './experimentStore';
-import { experimentChoiceStore } from '../../state/stores/experimentChoiceStore';
+import { chooseExperiment, experimentChoiceStore } from '../../state/stores/experimentChoiceStore';
 import { canShuffleNodes } from './planExperiment';
 import { useClusters } from './useClusters';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
@@ -70,7 +70,7 @@ export function ExperimentForm({ isSweep }: { readonly isSweep: boolean }): Reac
   };
   useEffect(() => {
     if (!experimentChoiceStore.getState().isRequested) return;
-    experimentChoiceStore.setState({ isRequested: false });
+    chooseExperiment({ isRequested: false });
     // A requested chart should appear quickly.
     updateExperimentForm({ runs: 100, checkProperties: false });
     begin();

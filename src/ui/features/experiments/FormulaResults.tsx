@@ -1,8 +1,8 @@
 /** The measured formulas: their chart, tables and export buttons. */
 import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
-import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import { formatNumber } from '../../../i18n/formatNumber';
 import { BYTE_ORDER_MARK, formatCsvRow } from '../../../lib/csvWriter';
 import { ExportButton } from '../notices/ExportButton';
@@ -10,6 +10,7 @@ import { downloadText } from '../../lib/download';
 import { Checkbox } from '../../components/forms/Checkbox';
 import { ChartExportButtons } from './ChartExportButtons';
 import type { MeasuredLine } from './measureLines';
+import { experimentFormStore, updateExperimentForm } from './experimentFormStore';
 import { FormulaChart } from './FormulaChart';
 import { Table } from '../../components/Table';
 
@@ -86,7 +87,7 @@ export function FormulaResults({
   readonly series: readonly MeasuredLine[];
 }): ReactNode {
   const { t } = useTranslation();
-  const [isLogarithmic, setLogarithmic] = useState(false);
+  const { isLogarithmic = false } = useStore(experimentFormStore);
   const names = [...new Set(series.map(({ name }) => name))];
   const label = t('batch.formulas.title', { names });
   const notes = listNotes(t, series);
@@ -101,7 +102,7 @@ export function FormulaResults({
         <Checkbox
           label={t('complexity.logarithmic')}
           checked={isLogarithmic}
-          onChange={setLogarithmic}
+          onChange={(checked) => updateExperimentForm({ isLogarithmic: checked })}
         />
       </div>
       <div className="row">

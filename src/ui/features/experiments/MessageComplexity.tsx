@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { isNodeCount, parseSweepValues } from '../../../experiments/parseAndApplySweepValues';
+import { hashText } from '../../../lib/rollingHash';
 import { MAX_NODES } from '../../../scenario/limits';
 import { Button } from '../../components/Button';
 import { ProgressBar } from '../../components/ProgressBar';
@@ -14,6 +15,8 @@ import { useApp } from '../../state/context/appContext';
 import { experimentFormStore, updateExperimentForm } from './experimentFormStore';
 import { MAX_SERIES } from './seriesStyles';
 import { useClusters } from './useClusters';
+import { serializeScenarios } from './latestExperiment';
+import type { FormulaLine } from './formulaLines';
 import { listFormulaLines, listFormulaPresets } from './formulaLines';
 import { FormulaResults } from './FormulaResults';
 import { useMeasuredLines } from './useMeasuredLines';
@@ -25,6 +28,9 @@ function parseNodeCounts(text: string): readonly number[] | null {
   return values.length > 0 && values.every(isNodeCount) ? values : null;
 }
 
+const getLineId = ({ source, formula }: FormulaLine): string => JSON.stringify([source, formula]);
+const listIds = (lines: readonly FormulaLine[]): string => lines.map(getLineId).join();
+
 export function MessageComplexity(): ReactNode {
   const { t } = useTranslation();
   const { controls } = useApp();
@@ -34,7 +40,16 @@ export function MessageComplexity(): ReactNode {
   const [open] = useState(clusters.map(({ scenario }) => scenario));
   const [all] = useState(() => listFormulaLines(open));
   const [presets] = useState(() => listFormulaPresets(all, open));
-  const [lines, setLines] = useState(presets[0]?.lines ?? []);
+  const [openHash] = useState(() => hashText(serializeScenarios(clusters)));
+  const [lines, showLines] = useState(() => {
+    const { formulas } = experimentFormStore.read();
+    if (formulas?.openHash !== openHash) return presets[0]?.lines ?? [];
+    return formulas.ids.flatMap((id) => all.find((line) => getLineId(line) === id) ?? []);
+  });
+  const setLines = (chosen: readonly FormulaLine[]): void => {
+    updateExperimentForm({ formulas: { openHash, ids: chosen.map(getLineId) } });
+    showLines(chosen);
+  };
   const countsText = useStore(experimentFormStore).nodeCounts ?? DEFAULT_NODE_COUNTS.join(', ');
   const [nodeCounts, setNodeCounts] = useState(parseNodeCounts(countsText) ?? DEFAULT_NODE_COUNTS);
   const { series, progress, failed } = useMeasuredLines(lines, nodeCounts);
@@ -45,7 +60,7 @@ export function MessageComplexity(): ReactNode {
         <Select
           label={t('complexity.preset')}
           placeholder={t('complexity.preset.custom')}
-          value={presets.find((one) => one.lines === lines)?.id}
+          value={presets.find((one) => listIds(one.lines) === listIds(lines))?.id}
           options={presets.map(({ id }) => ({ value: id, label: t(`complexity.preset.${id}`) }))}
           onChange={(id) => setLines(presets.find((one) => one.id === id)?.lines ?? [])}
         />

@@ -15,6 +15,9 @@ const schema = z.object({
   checkProperties: z.boolean(),
   /** The cluster sizes of the message counts, as typed. */
   nodeCounts: z.nullable(z.string()),
+  /** The plotted formulas, and a hash of the scenarios that were open when they were chosen. */
+  formulas: z.optional(z.object({ openHash: z.number(), ids: z.array(z.string()) })),
+  isLogarithmic: z.optional(z.boolean()),
 });
 
 type ExperimentFormValues = z.infer<typeof schema>;

@@ -20,7 +20,12 @@ import { buildExperimentCsv } from './experimentCsv';
 import { listSweepHints } from './experimentLabels';
 import { getExperimentMetrics } from './experimentMetrics';
 import type { ExperimentRequest } from './planExperiment';
-import { runExperiment, experimentStore, stopExperiment } from './experimentStore';
+import {
+  restoreExperiment,
+  runExperiment,
+  experimentStore,
+  stopExperiment,
+} from './experimentStore';
 import { findCurves } from './SweepChart';
 
 const CRASH: Scenario = {
@@ -185,6 +190,30 @@ it('keeps the partial results when stopped', async () => {
   expect(isStopped).toBe(true);
   expect(progress).toBeNull();
   expect(points[0]?.report.perRun).toHaveLength(5);
+});
+
+it.each([
+  ['a finished', Infinity, [8, 8, 8]],
+  ['a stopped', 11, [8, 3]],
+])('computes %s sweep again after a reload', async (_, stopAt, counts) => {
+  let done = 0;
+  const answer = async (job: never): Promise<unknown> => {
+    if (done++ === stopAt) stopExperiment();
+    return BATCH_JOB_HANDLERS.compare(job);
+  };
+  const start = createPoolFactory(() => createFakeWorker(answer), 1);
+  await runExperiment({ ...REQUEST, runs: 8, over: { name: 'nodes', values: [3, 4, 6] } }, start);
+  const before = experimentStore.getState();
+  experimentStore.setState(experimentStore.getInitialState());
+  await restoreExperiment(false, start);
+  expect(experimentStore.getState().clusters, 'the other kind starts nothing').toEqual([]);
+  await restoreExperiment(true, start);
+  const after = experimentStore.getState();
+  expect(after.points.map(({ report }) => report.perRun.length)).toEqual(counts);
+  expect([buildExperimentCsv(after), after.isStopped]).toEqual([
+    buildExperimentCsv(before),
+    before.isStopped,
+  ]);
 });
 
 it('reports invalid sweep values and failed jobs', async () => {

@@ -1,6 +1,6 @@
 /**
  * Runs a scenario with many seeds, optionally as a parameter sweep. Results are kept for the
- * lifetime of the page, so that the user can inspect a run and return.
+ * lifetime of the page, so that the user can inspect a run and return, and are computed again after a reload.
  */
 import { createStore } from 'zustand/vanilla';
 import type { RunStoppedAtLimit } from '../../../experiments/batchRunner';
@@ -10,9 +10,12 @@ import {
   runClusterComparison,
 } from '../../../experiments/clusterComparison';
 import { canDeviate } from '../../../experiments/listDeviations';
+import type { SeedRange } from '../../../experiments/runBatchExperiment';
 import { splitSeedRange } from '../../../experiments/runBatchExperiment';
 import { loadProperties } from '../../../properties/registry';
 import type { Problem } from '../../../scenario/types';
+import { loadScenarioCode } from '../../state/persistence/openRuns';
+import { latestExperimentStore, updateLatestExperiment } from './latestExperiment';
 import type { ExperimentCluster, ExperimentRequest, PlannedCluster } from './planExperiment';
 import { planExperiment } from './planExperiment';
 import { getWorkerCount } from '../../lib/workers/workerCount';
@@ -81,11 +84,20 @@ export async function runExperiment(
   activePool?.stop();
   activePool = null;
   const plan = planExperiment(request);
+  latestExperimentStore.clear();
   if (!plan.ok) return experimentStore.setState({ ...EMPTY_STATE, problems: plan.problems });
-  const seeds = { runs: request.runs, firstSeed: 1 };
+  const { runs, stoppedAfter = Infinity } = request;
+  latestExperimentStore.save({
+    ...request,
+    clusters: request.clusters.map(({ algorithm: _, ...cluster }) => cluster),
+  });
+  const getSeeds = (index: number): SeedRange => ({
+    runs: Math.min(runs, stoppedAfter - index * runs),
+    firstSeed: 1,
+  });
   // Compared clusters run as one batch, because their faults are delayed until all have a leader.
-  const groups = plan.value;
-  const jobs = splitSeedRange(seeds).length * groups.length;
+  const groups = plan.value.slice(0, Math.ceil(stoppedAfter / runs));
+  const jobs = groups.flatMap((_, at) => splitSeedRange(getSeeds(at))).length;
   let done = 0;
   const runsPrograms = groups.flat().some(({ scenario }) => scenario.program !== undefined);
   const pool = start(() => {
@@ -100,14 +112,14 @@ export async function runExperiment(
     progress: 0,
   });
   try {
-    for (const group of groups) {
+    for (const [at, group] of groups.entries()) {
       const scenarios = group.map(({ scenario }) => scenario);
       const properties = await Promise.all(
         (request.checkProperties ? group : []).map(({ algorithm }) => loadProperties(algorithm)),
       );
       const checks = request.checkProperties && { properties };
       const { clusters, stopped } = await runClusterComparison(
-        { scenarios, ...seeds, ...checks },
+        { scenarios, ...getSeeds(at), ...checks },
         pool.runJobs,
       );
       if (activePool !== pool) return;
@@ -119,7 +131,9 @@ export async function runExperiment(
         points: [...points, ...found],
         limited: [...limited, ...stopped],
       }));
-      if (experimentStore.getState().isStopped) break;
+      if (!experimentStore.getState().isStopped) continue;
+      updateLatestExperiment({ stoppedAfter: at * runs + clusters[0]!.perRun.length });
+      break;
     }
     const deviations = await findDeviations(experimentStore.getState().points, pool);
     if (activePool !== pool) return;
@@ -129,7 +143,21 @@ export async function runExperiment(
     experimentStore.setState({ failed: error instanceof Error ? error.message : String(error) });
   }
   activePool = null;
-  experimentStore.setState({ progress: null });
+  experimentStore.setState({ progress: null, ...(stoppedAfter < Infinity && { isStopped: true }) });
+}
+
+export const hasExperiment = (): boolean => experimentStore.getState().clusters.length > 0;
+
+/** Computes the results from before a reload again, if they are of this kind. */
+export async function restoreExperiment(isSweep: boolean, start = createWorkerPool): Promise<void> {
+  const latest = latestExperimentStore.read();
+  if (hasExperiment() || latest === null || (latest.over !== null) !== isSweep) return;
+  const algorithms = await Promise.all(
+    latest.clusters.map(({ scenario }) => loadScenarioCode(scenario)),
+  );
+  if (hasExperiment() || algorithms.includes(null)) return;
+  const clusters = latest.clusters.map((one, at) => ({ ...one, algorithm: algorithms[at]! }));
+  await runExperiment({ ...latest, clusters }, start);
 }
 
 /** Stops the experiment and keeps the results so far. */

@@ -36,6 +36,8 @@ export interface ExperimentRequest {
   readonly checkProperties: boolean;
   /** The parameter to sweep and its values, or null for no sweep. */
   readonly over: { readonly name: string; readonly values: readonly Json[] } | null;
+  /** Repeats an experiment that the user stopped after this many runs of each cluster, over all values. */
+  readonly stoppedAfter?: number;
 }
 
 /** Lists the unset parameters that accept `random`, such as a ring's node order. */

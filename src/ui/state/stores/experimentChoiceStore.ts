@@ -1,24 +1,44 @@
 /** What the Experiments dialog shows. Other features can ask for a chart without loading its code. */
-import { createStore } from 'zustand/vanilla';
+import { getNavigationType } from '../../lib/navigationType';
+import { createStoredStore } from '../../lib/storedStore';
 import { pageStore } from './globalUiStore';
 
 export const EXPERIMENT_KINDS = ['runs', 'sweep', 'complexity'] as const;
 
 interface ExperimentChoice {
   readonly kind: (typeof EXPERIMENT_KINDS)[number];
-  /** Null selects the first metric. */
-  readonly metric: string | null;
+  /** The first metric by default. */
+  readonly metric?: string;
   /** True from a request until the dialog has started the runs. */
-  readonly isRequested: boolean;
+  readonly isRequested?: boolean;
+  readonly isOpen?: boolean;
 }
 
-export const experimentChoiceStore = createStore<ExperimentChoice>(() => ({
-  kind: 'runs',
-  metric: null,
-  isRequested: false,
-}));
+const initial: ExperimentChoice = { kind: 'runs' };
+
+export const experimentChoiceStore = createStoredStore<ExperimentChoice>({
+  key: 'experimentChoice',
+  lifetime: 'tab',
+  initial,
+  parse: (stored) => {
+    const choice = stored as ExperimentChoice;
+    return EXPERIMENT_KINDS.includes(choice.kind) ? choice : initial;
+  },
+});
+
+export function chooseExperiment(change: Partial<ExperimentChoice>): void {
+  experimentChoiceStore.save({ ...experimentChoiceStore.read(), ...change });
+}
 
 export function openExperiments(choice: Partial<ExperimentChoice>): void {
-  experimentChoiceStore.setState(choice);
+  chooseExperiment(choice);
   pageStore.setState({ dialog: 'batch' });
+}
+
+/** Call once the page's URL has opened. */
+export function reopenExperimentsAfterReload(): void {
+  if (!experimentChoiceStore.read().isOpen) return;
+  chooseExperiment({ isOpen: false });
+  if (getNavigationType() === 'reload' && pageStore.getState().loadError === null)
+    openExperiments({});
 }
