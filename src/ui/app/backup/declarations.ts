@@ -5,6 +5,7 @@ import type { BackupRule, ValueDeclaration } from '../../lib/backupRule';
 import type { WorkKey } from '../../lib/browserStorage';
 import type { GradingItemName } from '../../pages/teach/grading/gradingStorage';
 import { scenarioStorage } from '../../state/drafts/scenarioStorage';
+import { storedPrograms } from '../../state/programs/storedPrograms';
 import { resultsStore } from '../../state/review/questionResults';
 import { ownHomeworkStore } from '../../state/stores/ownHomework';
 import { storedHomework } from '../../state/stores/storedHomework';
@@ -40,7 +41,7 @@ const DECLARATIONS: Record<Name<WorkKey> | GradingItemName, object> = {
   ownHomework: ownHomeworkStore.declaration,
   homework: storedHomework.declaration,
 
-  program: inline('programs', String),
+  program: storedPrograms.declaration,
 
   marks: inline('grading', String),
   uploads: inline('grading', String),

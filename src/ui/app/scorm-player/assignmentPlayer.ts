@@ -8,7 +8,7 @@ import {
   resolveAssignment,
   selectAssignment,
 } from '../../pages/code/drafts/assignmentStore';
-import type { Draft } from '../../pages/code/drafts/draftStorage';
+import type { Draft } from '../../state/programs/storedPrograms';
 import {
   createDraft,
   draftStore,

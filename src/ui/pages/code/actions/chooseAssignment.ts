@@ -12,7 +12,7 @@ import { linkedAssignmentStore } from '../../../state/programs/assignmentLink';
 import { showNotice } from '../../../state/stores/noticeStore';
 import {
   assignmentStore,
-  hasUnassignedCode,
+  canAdoptCode,
   isStarter,
   openAssignment,
   resolveAssignment,
@@ -43,12 +43,12 @@ export function chooseAssignment(
 /** Keeps a file or a shared program in the editor, so that it can be tested. */
 export function switchAssignment(app: App, choice: AssignmentChoice | null): void {
   showInstructions('task');
-  if (choice === null || hasUnassignedCode()) selectAssignment(choice);
+  if (choice === null || canAdoptCode()) selectAssignment(choice);
   else chooseAssignment(app, choice);
 }
 
 const openUnlessOwnCode = (choice: AssignmentChoice): void =>
-  (hasUnassignedCode() ? selectAssignment : openAssignment)(choice);
+  (canAdoptCode() ? selectAssignment : openAssignment)(choice);
 
 export function openLinkedAssignment(app: App): void {
   const { id, hasRun } = linkedAssignmentStore.getState();

@@ -5,16 +5,20 @@ import type { ProgramErrorDetails } from '../../../../lib/programs/programError'
 import type { ProgramLanguage } from '../../../../lib/programs/programLanguage';
 import type { Result, Scenario } from '../../../../scenario/types';
 import { loadProgramWithWorkload } from '../../../../scenario/loadWorkload';
-import {
-  readSessionStorage,
-  removeSessionStorage,
-  writeSessionStorage,
-} from '../../../lib/browserStorage';
+import { createStoredStore, PLAIN_TEXT } from '../../../lib/storedStore';
 import type { App } from '../../../state/context/appContext';
 import { approveProgram } from '../../../state/programs/approvedPrograms';
+import { linkedAssignmentStore } from '../../../state/programs/assignmentLink';
 import { tryProgram } from '../../../state/programs/tryProgram';
 import { closeNotice, noticeStore, showNotice } from '../../../state/stores/noticeStore';
-import { listAssignments, recordLabOfDraft, selectAssignment } from '../drafts/assignmentStore';
+import {
+  assignmentStore,
+  listAssignments,
+  openAssignment,
+  recordLabOfDraft,
+  resolveAssignment,
+  selectAssignment,
+} from '../drafts/assignmentStore';
 import { buildAssignmentScenario } from './buildAssignmentScenario';
 import { buildProgramScenario } from './buildProgramScenario';
 import { showPane } from './codeLayoutStore';
@@ -22,6 +26,7 @@ import {
   draftStore,
   getDraftLanguage,
   listDrafts,
+  openedDraftsStore,
   openSource,
   selectDraft,
   updateDraft,
@@ -44,6 +49,7 @@ export const runStore = createStore<RunState>(() => ({ isStarting: false, failur
 /** The programs that this editor has run, with their drafts' IDs. Undo can bring back any of them. */
 const draftIds = new Map<string, string>();
 let followedProgram: string | undefined;
+const followedStore = createStoredStore({ ...PLAIN_TEXT, key: 'followedProgram', lifetime: 'tab' });
 /** Numbers the calls of `runDraft`. Only the latest one reports its progress and its error. */
 let latestStart = 0;
 
@@ -159,20 +165,26 @@ export function followProgram(program: string | undefined, runName: string | und
   if (program === followedProgram) return;
   followedProgram = program;
   // A link to a lab has replaced the run, so Back to that run must bring its draft too.
-  if (program === undefined) return removeSessionStorage('followedProgram');
+  if (program === undefined) return followedStore.clear();
   // After a reload or Back, the user may have chosen another draft since this program ran.
   const keepsDraft =
-    readSessionStorage('followedProgram') === program &&
-    readSessionStorage('draft') === draftStore.getState().draft.id;
-  writeSessionStorage('followedProgram', program);
+    followedStore.read() === program &&
+    openedDraftsStore.read()[0] === draftStore.getState().draft.id;
+  followedStore.save(program);
   if (runStore.getState().isStarting) return;
   const found = [draftStore.getState().draft, ...listDrafts()].find(
     ({ id, source, ranSource }) =>
       id === draftIds.get(program) || source === program || ranSource === program,
   );
-  if (found !== undefined && keepsDraft) {
-    draftIds.set(program, found.id);
-    return;
+  if (keepsDraft) return void draftIds.set(program, (found ?? draftStore.getState().draft).id);
+  // The run that Back or a reload brings to a lab may be that of a starter, or of outdated code.
+  const { id, hasRun } = linkedAssignmentStore.getState();
+  const lab = hasRun ? resolveAssignment(id) : null;
+  const isReturning =
+    found?.assignment !== undefined && assignmentStore.getState().choice?.key !== id;
+  if (lab !== null && (found === undefined || isReturning)) {
+    openAssignment(lab);
+    return void draftIds.set(program, (found ?? draftStore.getState().draft).id);
   }
   if (found === undefined) {
     // Run must keep the scenario that came with this program.

@@ -4,7 +4,7 @@ import { version } from '../../../../../package.json';
 import type { TestResult } from '../../../../assignments/types';
 import { hashText } from '../../../../lib/rollingHash';
 import type { AssignmentChoice } from '../drafts/assignmentStore';
-import type { Draft } from '../drafts/draftStorage';
+import type { Draft } from '../../../state/programs/storedPrograms';
 import { draftStore, updateDraft } from '../drafts/draftStore';
 import type { TestRun } from './testRunStore';
 

@@ -1,6 +1,6 @@
 /** What the Run tests button and its shortcut do. */
 import type { App } from '../../../state/context/appContext';
-import { assignmentStore, hasUnassignedCode, recordLabOfDraft } from '../drafts/assignmentStore';
+import { assignmentStore, canAdoptCode, recordLabOfDraft } from '../drafts/assignmentStore';
 import { showInstructions } from './codeLayoutStore';
 import { draftStore, updateDraft } from '../drafts/draftStore';
 import { openFailure } from './openFailure';
@@ -29,7 +29,7 @@ function keepSolution(run: TestRun): void {
   const belongs = isSharedName(draft.name)
     ? hasPassedAllTests(run)
     : results.some((one) => typeof one !== 'string' && one.passed);
-  if (belongs && draftStore.getState().draft.id === draft.id && hasUnassignedCode())
+  if (belongs && draftStore.getState().draft.id === draft.id && canAdoptCode())
     updateDraft({ assignment: choice.reference });
 }
 

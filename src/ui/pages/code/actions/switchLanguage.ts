@@ -1,7 +1,6 @@
 /** Chooses the language. Code is never translated or overwritten, so this opens the draft in the other language. */
 import { recognizeLanguage } from '../../../../lib/programs/programLanguage';
 import type { ProgramLanguage } from '../../../../lib/programs/programLanguage';
-import { writeLocalStorage } from '../../../lib/browserStorage';
 import type { App } from '../../../state/context/appContext';
 import { showNotice } from '../../../state/stores/noticeStore';
 import { assignmentStore, isStarter } from '../drafts/assignmentStore';
@@ -10,6 +9,7 @@ import {
   draftStore,
   findExampleId,
   getDraftLanguage,
+  languageStore,
   listDrafts,
   nameForLanguage,
   openExample,
@@ -21,12 +21,16 @@ export function switchLanguage(app: App, language: ProgramLanguage): void {
   const { draft } = draftStore.getState();
   const { choice } = assignmentStore.getState();
   // An unedited template is not stored, so it cannot tell the next visit.
-  writeLocalStorage('programLanguage', language);
+  languageStore.save(language);
   if (getDraftLanguage(draft) === language) return;
-  if (recognizeLanguage(draft.source) === null)
+  // In a lab, the renamed draft would hide the user's code in that language.
+  if (choice === null && recognizeLanguage(draft.source) === null)
     return updateDraft({ name: nameForLanguage(draft.name, language) });
   const example = findExampleId(draft.source);
-  const isOwnWork = example === undefined && (choice === null || !isStarter(choice, draft));
+  const isOwnWork =
+    example === undefined &&
+    draft.source.trim() !== '' &&
+    (choice === null || !isStarter(choice, draft));
   // A file or a shared program is not stored until it is changed or run.
   if (isOwnWork && !listDrafts().some(({ id }) => id === draft.id)) updateDraft({});
   const latest = listDrafts().find(

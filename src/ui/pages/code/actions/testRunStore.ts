@@ -9,7 +9,7 @@ import { getWorkerCount } from '../../../lib/workers/workerCount';
 import { createDedicatedWorkers } from '../../../lib/workers/workerPool';
 import { assignmentStore } from '../drafts/assignmentStore';
 import type { AssignmentChoice } from '../drafts/assignmentStore';
-import type { Draft } from '../drafts/draftStorage';
+import type { Draft } from '../../../state/programs/storedPrograms';
 import { draftStore, getDraftLanguage } from '../drafts/draftStore';
 
 export interface TestRun {

@@ -3,7 +3,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { assignmentStore, isExample } from '../drafts/assignmentStore';
 import type { AssignmentChoice } from '../drafts/assignmentStore';
-import type { Draft } from '../drafts/draftStorage';
+import type { Draft } from '../../../state/programs/storedPrograms';
 import { draftStore } from '../drafts/draftStore';
 import { readSavedTestRun } from './savedTestRun';
 import { testRunStore } from './testRunStore';

@@ -11,18 +11,22 @@ import {
 } from '../../../../assignments/assignmentLanguages';
 import { readAssignmentText } from '../../../../assignments/readAssignment';
 import type { Assignment } from '../../../../assignments/types';
+import { recognizeLanguage } from '../../../../lib/programs/programLanguage';
 import type { ProgramLanguage } from '../../../../lib/programs/programLanguage';
 import { EXAMPLES_BY_LANGUAGE } from '../../../../programs/examples';
 import type { Problem } from '../../../../scenario/types';
-import { readSessionStorage, writeSessionStorage } from '../../../lib/browserStorage';
-import type { Draft } from './draftStorage';
+import { createStoredStore, PLAIN_TEXT } from '../../../lib/storedStore';
+import type { Draft } from '../../../state/programs/storedPrograms';
 import {
   createDraft,
   draftStore,
   findExampleId,
   getDraftLanguage,
+  hasExampleName,
   listDrafts,
+  listDraftsByUse,
   nameForLanguage,
+  openedDraftsStore,
   selectDraft,
   updateDraft,
 } from './draftStore';
@@ -57,10 +61,10 @@ export function listAssignments(): readonly AssignmentChoice[] {
     .filter(({ key }, index, all) => all.findIndex((other) => other.key === key) === index);
 }
 
+const referenceStore = createStoredStore({ ...PLAIN_TEXT, key: 'assignment', lifetime: 'tab' });
+
 export const assignmentStore = createStore<{ readonly choice: AssignmentChoice | null }>(() => ({
-  choice: resolveAssignment(
-    readSessionStorage('assignment') ?? draftStore.getState().draft.assignment,
-  ),
+  choice: resolveAssignment(referenceStore.read() ?? draftStore.getState().draft.assignment),
 }));
 
 const getLab = (choice: AssignmentChoice | null): string | undefined =>
@@ -76,7 +80,7 @@ export function recordLabOfDraft(): void {
 }
 
 export function selectAssignment(choice: AssignmentChoice | null): void {
-  writeSessionStorage('assignment', choice?.reference ?? '');
+  referenceStore.save(choice?.reference ?? '');
   assignmentStore.setState({ choice });
   const lab = getLab(choice);
   selectedLabStore.setState({ lab });
@@ -115,6 +119,10 @@ export function hasUnassignedCode(): boolean {
   return assignment === undefined && findExampleId(source) === undefined;
 }
 
+/** True if choosing an assignment keeps the code in the editor, so that it can be tested and become the assignment's draft. */
+export const canAdoptCode = (): boolean =>
+  hasUnassignedCode() && !hasExampleName(draftStore.getState().draft);
+
 export const isExample = ({ assignment, source }: Draft): boolean =>
   assignment === undefined && findExampleId(source) !== undefined;
 
@@ -122,35 +130,52 @@ export function isStarter({ assignment }: AssignmentChoice, draft: Draft): boole
   return draft.source === findStarter(assignment, getDraftLanguage(draft));
 }
 
-/** Returns the latest draft in this language. Without one, a draft with the user's work comes first, in any language that is allowed. */
+/** What a lab's draft can hold, in the order in which the lab reopens them. */
+const CONTENTS = ['ownCode', 'otherText', 'starter'] as const;
+
+/** Returns null for a draft that is never reopened: an empty one, or the starter of an earlier version of the assignment. */
+function classifyDraft(choice: AssignmentChoice, draft: Draft): (typeof CONTENTS)[number] | null {
+  const source = draft.source.trim();
+  const startsWithIt = ({ assignment }: AssignmentChoice): boolean =>
+    source === findStarter(assignment, getDraftLanguage(draft))?.replaceAll('\r', '').trim();
+  if (startsWithIt(choice) || findExampleId(draft.source) === 'template') return 'starter';
+  if (source === '' || startsWithIt(resolveAssignment(draft.assignment)!)) return null;
+  return recognizeLanguage(source) === null || hasExampleName(draft) ? 'otherText' : 'ownCode';
+}
+
+/**
+ * Returns the draft with the user's code that was last open in this tab, or else the latest one.
+ * Without `language`, that may be in any language that is allowed.
+ */
 export function findAssignmentDraft(
   choice: AssignmentChoice,
   language?: ProgramLanguage,
 ): Draft | undefined {
-  const drafts = listDrafts().filter(
-    (draft) =>
-      resolveAssignment(draft.assignment)?.key === choice.key &&
-      listLanguages(choice.assignment).includes(getDraftLanguage(draft)),
+  const drafts = listDraftsByUse().filter(
+    (draft) => resolveAssignment(draft.assignment)?.key === choice.key,
   );
-  const own = drafts.find(
-    (draft) => getDraftLanguage(draft) === (language ?? getStartLanguage(choice)),
-  );
-  if (language !== undefined || (own !== undefined && !isStarter(choice, own))) return own;
-  return (
-    drafts.find(
+  return CONTENTS.flatMap((content) => {
+    const allowed =
+      content === 'starter' ? [getStartLanguage(choice)] : listLanguages(choice.assignment);
+    const languages = language === undefined ? allowed : [language];
+    return drafts.filter(
       (draft) =>
-        draft !== own &&
-        !isStarter(choice, draft) &&
-        (own === undefined || draft.editedAt > own.editedAt),
-    ) ?? own
-  );
+        languages.includes(getDraftLanguage(draft)) && classifyDraft(choice, draft) === content,
+    );
+  })[0];
 }
 
-/** Continues the assignment's latest draft, if it has one. */
+/** Continues the assignment's draft, if it has one. */
 export function openAssignment(choice: AssignmentChoice, language?: ProgramLanguage): void {
   const draft = findAssignmentDraft(choice, language);
   if (draft === undefined) return startFromStarter(choice, language);
   selectDraft(draft);
   if (draft.assignment !== choice.reference) updateDraft({ assignment: choice.reference });
   selectAssignment(choice);
+}
+
+// A new tab starts with the latest draft of all, which may be a lab's starter.
+if (openedDraftsStore.read().length === 0) {
+  const { choice } = assignmentStore.getState();
+  selectDraft((choice && findAssignmentDraft(choice)) ?? draftStore.getState().draft);
 }

@@ -1,76 +1,31 @@
-/** Stores drafts of programs in the browser. Each draft has its own key, so tabs that edit different drafts never conflict. */
-import type { TestResult } from '../../../../assignments/types';
-import type { StorageKey } from '../../../lib/browserStorage';
-import {
-  listLocalStorage,
-  readLocalStorage,
-  removeLocalStorage,
-  requestPersistentStorage,
-  takeSessionStorage,
-  writeLocalStorage,
-} from '../../../lib/browserStorage';
-import {
-  discardUnsavedWork,
-  holdUnsavedWork,
-  isWorkAtRisk,
-  listUnsavedWork,
-  markWorkExported,
-  readUnsavedWork,
-} from '../../../lib/unsavedWork';
-
-export interface Draft {
-  readonly id: string;
-  /** The file name, with its extension. */
-  readonly name: string;
-  readonly source: string;
-  /** The source that was last run. It tells which draft a reloaded run belongs to. */
-  readonly ranSource?: string;
-  /** The assignment that this draft was started for: a built-in ID, or the text of a file. */
-  readonly assignment?: string;
-  /** The last complete test results, with the version of Conclave and a hash of the source and the assignment that gave them. */
-  readonly tested?: {
-    readonly version: string;
-    readonly hash: number;
-    readonly results: readonly TestResult[];
-  };
-  /** Real time, in milliseconds since 1970. */
-  readonly editedAt: number;
-  /** Set if storage refused this version: the source from which it was made. */
-  readonly baseSource?: string | undefined;
-}
+/** Reads and writes drafts of programs, and notices when another tab has changed one. */
+import { generateRandomId } from '../../../lib/randomId';
+import { createStoredStore } from '../../../lib/storedStore';
+import type { Draft } from '../../../state/programs/storedPrograms';
+import { storedPrograms } from '../../../state/programs/storedPrograms';
 
 export type DraftChange = Partial<
   Pick<Draft, 'name' | 'source' | 'ranSource' | 'assignment' | 'tested'>
 >;
 
-const PREFIX = 'program.';
-const getKey = (id: string): StorageKey => `${PREFIX}${id}`;
-
-/** Returns null if the draft is missing or damaged. */
-function parseDraft(id: string, text: string | null): Draft | null {
-  try {
-    const draft = JSON.parse(text ?? '') as Partial<Draft>;
-    const { name, source, editedAt } = draft;
-    if (typeof name !== 'string' || typeof source !== 'string') return null;
-    return { ...draft, id, name, source, editedAt: Number(editedAt) || 0 };
-  } catch {
-    return null;
-  }
+function readDraft(id: string, how: 'read' | 'readShared'): Draft | null {
+  const stored = storedPrograms.at(id)[how]();
+  return stored && { ...stored, id };
 }
 
-const readStoredDraft = (id: string): Draft | null => parseDraft(id, readLocalStorage(getKey(id)));
-
-/** Includes this tab's unsaved drafts. Most recently edited first. */
+/** Includes this tab's unsaved drafts. Most recently edited first, and a backup's copies last. */
 export const listDrafts = (): readonly Draft[] =>
-  [...new Set([...listUnsavedWork(PREFIX), ...listLocalStorage(PREFIX)])]
-    .flatMap((id) => parseDraft(id, readUnsavedWork(getKey(id))) ?? readStoredDraft(id) ?? [])
-    .toSorted((a, b) => b.editedAt - a.editedAt);
-
-export const isDraftUnsaved = (id: string): boolean => readUnsavedWork(getKey(id)) !== null;
+  storedPrograms
+    .ids()
+    .flatMap((id) => readDraft(id, 'read') ?? [])
+    .toSorted(
+      (a, b) =>
+        Number(a.isBackupCopy ?? 0) - Number(b.isBackupCopy ?? 0) || b.editedAt - a.editedAt,
+    );
 
 /** Returns the stored version if another tab has changed its source since this tab read it. */
 export function findOtherTabsVersion({ id, source, baseSource = source }: Draft): Draft | null {
-  const stored = readStoredDraft(id);
+  const stored = readDraft(id, 'readShared');
   return stored === null || [source, baseSource].includes(stored.source) ? null : stored;
 }
 
@@ -79,39 +34,45 @@ export function findOtherTabsVersion({ id, source, baseSource = source }: Draft)
  * has no other copy of the source. Check `findOtherTabsVersion` first.
  */
 export function writeDraft(draft: Draft, change: DraftChange, isOnlyCopy: boolean): Draft {
-  const key = getKey(draft.id);
-  const stored = readStoredDraft(draft.id);
+  const store = storedPrograms.at(draft.id);
+  const stored = readDraft(draft.id, 'readShared');
   const { baseSource, ...own } = draft;
-  // Another tab may have renamed or run the draft.
-  const next = { ...own, ...(baseSource === undefined && stored), ...change, editedAt: Date.now() };
-  if (isOnlyCopy) requestPersistentStorage();
-  if (writeLocalStorage(key, JSON.stringify(next))) {
-    discardUnsavedWork(key);
-    return next;
-  }
+  // Running or testing an old draft does not make it the latest.
+  const isEdit = change.source !== undefined || change.assignment !== undefined;
+  const next = {
+    ...own,
+    // Another tab may have renamed or run the draft.
+    ...(baseSource === undefined && stored),
+    ...change,
+    ...(isEdit && { editedAt: Date.now(), isBackupCopy: undefined }),
+  };
+  if (store.save(next, isOnlyCopy)) return next;
   const unsaved = { ...next, baseSource: stored?.source ?? '' };
-  holdUnsavedWork(key, JSON.stringify(unsaved), isOnlyCopy && next.source !== stored?.source);
+  store.save(unsaved, isOnlyCopy && next.source !== stored?.source);
   return unsaved;
 }
 
-export const isDraftAtRisk = (id: string): boolean => isWorkAtRisk(getKey(id));
-
-export const markDraftDownloaded = (id: string): void => markWorkExported(getKey(id));
-
 /** Removes this tab's version. A version with another tab's changes stays. */
 export function removeDraft(draft: Draft): void {
-  if (findOtherTabsVersion(draft) === null) removeLocalStorage(getKey(draft.id));
-  discardUnsavedWork(getKey(draft.id));
+  const store = storedPrograms.at(draft.id);
+  if (findOtherTabsVersion(draft) === null) store.clear();
+  else store.discardHeld();
 }
 
 /** Earlier versions kept a tab's unsaved drafts in one list, which a reload into this version finds. */
+const formerUnsavedDrafts = createStoredStore<readonly Draft[]>({
+  key: 'unsavedDrafts',
+  lifetime: 'tab',
+  initial: [],
+  parse: (stored) =>
+    (stored as Draft[]).filter((draft) => storedPrograms.declaration.parse(draft) && draft.id),
+});
+
 export function migrateUnsavedDrafts(): void {
-  try {
-    for (const draft of JSON.parse(takeSessionStorage('unsavedDrafts') ?? '[]') as Draft[]) {
-      const unsaved = { ...draft, baseSource: readStoredDraft(draft.id)?.source ?? '' };
-      holdUnsavedWork(getKey(draft.id), JSON.stringify(unsaved), true);
-    }
-  } catch {
-    // A damaged list holds nothing that could be restored.
+  const drafts = formerUnsavedDrafts.read();
+  formerUnsavedDrafts.clear();
+  for (const draft of drafts) {
+    const hasNewer = (readDraft(draft.id, 'readShared')?.editedAt ?? 0) > draft.editedAt;
+    writeDraft({ ...draft, baseSource: '', ...(hasNewer && { id: generateRandomId() }) }, {}, true);
   }
 }

@@ -1,8 +1,9 @@
 /** Tests that no program text is lost with two tabs, or with storage that is full or blocked. */
 import { beforeEach, describe, expect, it } from 'vitest';
 import { installFakeBrowser } from '../../../lib/testing/fakeBrowser';
+import { storedPrograms } from '../../../state/programs/storedPrograms';
 import { noticeStore } from '../../../state/stores/noticeStore';
-import { markDraftDownloaded, migrateUnsavedDrafts } from './draftStorage';
+import { migrateUnsavedDrafts } from './draftStorage';
 import {
   deleteDraft,
   draftStore,
@@ -98,7 +99,7 @@ it.each([
   openSource('b.js', 'example');
   expect(browser.asksBeforeClosing()).toBe(true);
   expect(listFiles()).toEqual(['a.js: mine']);
-  markDraftDownloaded('a');
+  storedPrograms.at('a').markExported();
   expect(browser.asksBeforeClosing()).toBe(false);
 });
 
@@ -132,6 +133,7 @@ it('opens the saved and unsaved drafts of the released version', () => {
   const unsaved = { id: 'y', name: 'y.js', source: 'Y', editedAt: 1 };
   browser.local.setItem('conclave.program.x', JSON.stringify(saved));
   window.sessionStorage.setItem('conclave.unsavedDrafts', JSON.stringify([unsaved]));
+  browser.local.capacity = 0;
   migrateUnsavedDrafts();
   expect(listDrafts()).toMatchObject([saved, unsaved]);
   expect(browser.asksBeforeClosing()).toBe(true);

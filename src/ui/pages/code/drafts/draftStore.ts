@@ -11,27 +11,45 @@ import {
 import type { ProgramLanguage } from '../../../../lib/programs/programLanguage';
 import { EXAMPLES_BY_LANGUAGE, PROGRAM_EXAMPLES } from '../../../../programs/examples';
 import type { ExampleId } from '../../../../programs/examples';
-import {
-  readLocalStorage,
-  readSessionStorage,
-  writeSessionStorage,
-} from '../../../lib/browserStorage';
 import { generateRandomId } from '../../../lib/randomId';
+import { createStoredStore, PLAIN_TEXT } from '../../../lib/storedStore';
+import type { Draft } from '../../../state/programs/storedPrograms';
+import { storedPrograms } from '../../../state/programs/storedPrograms';
 import { showNotice } from '../../../state/stores/noticeStore';
 import {
   findOtherTabsVersion,
-  isDraftAtRisk,
-  isDraftUnsaved,
   listDrafts,
   migrateUnsavedDrafts,
   removeDraft,
   writeDraft,
 } from './draftStorage';
-import type { Draft, DraftChange } from './draftStorage';
+import type { DraftChange } from './draftStorage';
 
 export { listDrafts };
 
 export const DEFAULT_NAME = 'my-algorithm.js';
+
+export const languageStore = createStoredStore({
+  ...PLAIN_TEXT,
+  key: 'programLanguage',
+  lifetime: 'browser',
+});
+
+/** The IDs of the drafts that this tab has had open, the latest first. */
+export const openedDraftsStore = createStoredStore<readonly string[]>({
+  key: 'draft',
+  lifetime: 'tab',
+  initial: [],
+  format: { parse: String, stringify: (ids) => ids.join(' ') },
+  parse: (text) => String(text).split(' '),
+});
+
+/** This tab's drafts come first, in the order in which they were last open. */
+export function listDraftsByUse(): readonly Draft[] {
+  const drafts = listDrafts();
+  const opened = openedDraftsStore.read().flatMap((id) => drafts.filter((one) => one.id === id));
+  return [...new Set([...opened, ...drafts])];
+}
 
 export const getDraftLanguage = ({ source, name }: Draft): ProgramLanguage =>
   findLanguage(source, name);
@@ -52,26 +70,20 @@ export function createDraft(givenName: string, source: string): Draft {
 }
 
 /** `language` is that of the template, which opens if there is no draft. */
-function findInitialDraft(language: ProgramLanguage): Draft {
-  const drafts = listDrafts();
-  const id = readSessionStorage('draft');
-  const found = drafts.find((draft) => draft.id === id) ?? drafts[0];
-  return found ?? createDraft(DEFAULT_NAME, EXAMPLES_BY_LANGUAGE[language].template);
-}
+const findInitialDraft = (language: ProgramLanguage): Draft =>
+  listDraftsByUse()[0] ?? createDraft(DEFAULT_NAME, EXAMPLES_BY_LANGUAGE[language].template);
 
 migrateUnsavedDrafts();
-const initial = findInitialDraft(
-  readLocalStorage('programLanguage') === 'javascript' ? 'javascript' : 'python',
-);
+const initial = findInitialDraft(languageStore.read() === 'javascript' ? 'javascript' : 'python');
 
 export const draftStore = createStore<{ readonly draft: Draft; readonly isSaved: boolean }>(() => ({
   draft: initial,
-  isSaved: !isDraftUnsaved(initial.id),
+  isSaved: !storedPrograms.at(initial.id).isHeld(),
 }));
 
 export function selectDraft(draft: Draft): void {
-  writeSessionStorage('draft', draft.id);
-  draftStore.setState({ draft, isSaved: !isDraftUnsaved(draft.id) });
+  openedDraftsStore.save([...new Set([draft.id, ...openedDraftsStore.read()])]);
+  draftStore.setState({ draft, isSaved: !storedPrograms.at(draft.id).isHeld() });
 }
 
 /** Saves this tab's version with a change. If another tab has changed the source, saves a copy instead. */
@@ -89,7 +101,11 @@ export function updateDraft(change: DraftChange): void {
   const { draft } = draftStore.getState();
   const theirs = findOtherTabsVersion(draft);
   if (theirs === null || change.source !== undefined || draft.baseSource !== undefined)
-    return saveAndSelect(draft, change, change.source !== undefined || isDraftAtRisk(draft.id));
+    return saveAndSelect(
+      draft,
+      change,
+      change.source !== undefined || storedPrograms.at(draft.id).isAtRisk(),
+    );
   // A copy of the outdated source would become the latest draft, and hide the other tab's work.
   writeDraft(theirs, change, false);
   selectDraft({ ...draft, ...change });
@@ -114,6 +130,10 @@ export const findExampleId = (source: string): ExampleId | undefined =>
   (Object.keys(PROGRAM_EXAMPLES) as ExampleId[]).find((id) =>
     Object.values(EXAMPLES_BY_LANGUAGE).some((examples) => examples[id] === source),
   );
+
+/** True for an example, also after an edit, until the user renames it. */
+export const hasExampleName = ({ name }: Draft): boolean =>
+  Object.keys(PROGRAM_EXAMPLES).some((id) => name.startsWith(`example-${id}`));
 
 /** Saves what the user typed. Code in the other language, which is usually pasted, changes the draft's language. */
 export function editSource(source: string): void {

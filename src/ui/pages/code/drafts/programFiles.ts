@@ -5,8 +5,8 @@ import { needsTypeScript } from '../../../../programs/javascript/transpileProgra
 import { MAX_PROGRAM_CODE_POINTS } from '../../../../scenario/limits';
 import { downloadText } from '../../../lib/download';
 import { readUploadedFile } from '../../../state/persistence/readUploadedFile';
+import { storedPrograms } from '../../../state/programs/storedPrograms';
 import { showNotice } from '../../../state/stores/noticeStore';
-import { markDraftDownloaded } from './draftStorage';
 import {
   DEFAULT_NAME,
   draftStore,
@@ -46,5 +46,5 @@ export function downloadDraft(): void {
   const file = nameForLanguage(name.trim() || DEFAULT_NAME, language);
   const isTypeScript = language === 'javascript' && needsTypeScript(source);
   downloadText(isTypeScript ? file.replace(/js$/, 'ts') : file, source, 'text/plain');
-  markDraftDownloaded(id);
+  storedPrograms.at(id).markExported();
 }

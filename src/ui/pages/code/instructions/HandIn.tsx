@@ -5,13 +5,14 @@ import { useStore } from 'zustand';
 import { Button } from '../../../components/Button';
 import { isScormPackage } from '../../../lib/detectHosting';
 import { isExample } from '../drafts/assignmentStore';
-import { draftStore } from '../drafts/draftStore';
+import { draftStore, hasExampleName } from '../drafts/draftStore';
 import { downloadDraft } from '../drafts/programFiles';
 
 export function HandIn(): ReactNode {
   const { t } = useTranslation();
   const { draft } = useStore(draftStore);
-  if (isScormPackage || isExample(draft)) return null;
+  if (isScormPackage || isExample(draft) || (hasExampleName(draft) && !draft.assignment))
+    return null;
   return (
     <>
       <p>{t('assignment.handIn')}</p>
