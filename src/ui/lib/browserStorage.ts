@@ -18,6 +18,7 @@ export type WorkKey =
   | `homework.${string}`
   | `program.${string}`
   | `marks.${string}`
+  | 'gradedVersions'
   | 'lessons'
   | 'practice'
   | 'results'
@@ -37,6 +38,7 @@ export type DeviceKey =
   | `courseSite.${string}`
   | 'programLanguage'
   | 'unsharedScenes'
+  | 'keptScenes'
   | 'work'
   | 'kept';
 

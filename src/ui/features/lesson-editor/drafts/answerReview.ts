@@ -1,14 +1,21 @@
 /** Asks the author about the scenes that reveal an answer, before a draft is homework or once homework has such scenes. */
 import i18next from 'i18next';
 import { createStore } from 'zustand/vanilla';
+import { hasVariants } from '../../../../lessons';
 import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { showNotice } from '../../../state/stores/noticeStore';
+import { keepIdentity } from './draftEdits';
 import { draftStore, getLessonDisplayTitle } from './draftStoreInstance';
 import type { LessonDraft } from './lessonDraft';
-import { sanitizeSingleLineText } from './lessonDraft';
+import { giveNewIdentity, sanitizeSingleLineText } from './lessonDraft';
 import { renumberQuestions } from './questionNumbers';
 import type { RevealingScene } from './revealingScenes';
-import { convertToHomework, findRevealingScenes, LESSON_TEXTS } from './revealingScenes';
+import {
+  convertToHomework,
+  findRevealingScenes,
+  keptScenesStore,
+  LESSON_TEXTS,
+} from './revealingScenes';
 
 export interface AnswerReview {
   /** The review lapses when the editor has another draft. */
@@ -20,6 +27,13 @@ export interface AnswerReview {
 export const answerReviewStore = createStore<AnswerReview | null>(() => null);
 
 export const closeReview = (): void => answerReviewStore.setState(null, true);
+
+/** The draft is the same homework if it is handed out as homework again. */
+export const handOutAsLesson = (): void =>
+  draftStore.change((draft) => {
+    const { mode: _, ...lesson } = keepIdentity(draft, getLessonDisplayTitle(draft));
+    return lesson;
+  });
 
 /** Makes the draft homework, or opens the review if that would reveal an answer. */
 export async function handOutAsHomework(): Promise<void> {
@@ -34,13 +48,19 @@ export async function handOutAsHomework(): Promise<void> {
 
 /** A lesson that would lose something stays as it is, and the homework is a new draft. */
 export async function finishReview(
-  { draft }: AnswerReview,
+  { draft, scenes }: AnswerReview,
   leftOut: ReadonlySet<string>,
 ): Promise<void> {
   const homework = await convertToHomework(draft, leftOut);
   closeReview();
   if (draftStore.store.getState().draft !== draft) return;
-  if (draft.mode === 'homework' || leftOut.size === 0) return draftStore.change(() => homework);
+  keptScenesStore.save(scenes.map(({ scene }) => scene.key).filter((key) => !leftOut.has(key)));
+  if (draft.mode === 'homework') return draftStore.change(() => homework);
+  if (leftOut.size === 0) {
+    // A draft with a seed may have been homework before, and variants may have been printed.
+    const isNew = draft.seed === undefined && !hasVariants({ v: 1, ...draft });
+    return draftStore.change(() => (isNew ? giveNewIdentity(homework) : homework));
+  }
   const values = { title: getLessonDisplayTitle(draft) };
   const title = sanitizeSingleLineText(
     i18next.t('writing.homeworkTitle', values),
@@ -49,7 +69,7 @@ export async function finishReview(
   // Nobody has the copy yet, so all its questions can be renumbered.
   draftStore.begin(
     renumberQuestions(
-      { ...homework, title },
+      giveNewIdentity({ ...homework, title }),
       homework.scenes.map(({ key }) => key),
     ),
   );

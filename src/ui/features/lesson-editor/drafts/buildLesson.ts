@@ -3,10 +3,12 @@ import i18next from 'i18next';
 import type { Lesson, LoadedLesson } from '../../../../lessons';
 import { readLesson, getAvailablePlaceholderNames } from '../../../../lessons';
 import type { Result } from '../../../../scenario/types';
+import { failWithProblem } from '../../../../scenario/validation/validationProblems';
 import { createLessonSceneSession } from './simulateScenePreview';
 import type { LessonDraft } from './lessonDraft';
 import { draftToLesson } from './lessonDraft';
 import { freezeTitles } from './questionNumbers';
+import { findRevealingScenes, hasUncheckedScenes } from './revealingScenes';
 import { addStoredVariants, recordAndStoreVariants, waitForVariants } from './storedVariants';
 
 export const getDefaultLessonTitle = ({ mode }: Pick<LessonDraft, 'mode'>): string =>
@@ -49,6 +51,12 @@ export async function buildLessonDocument(draft: LessonDraft): Promise<Lesson> {
 
 /** Builds the document to hand out, validates it and loads its scenarios. */
 export async function buildPlayableLesson(draft: LessonDraft): Promise<Result<LoadedLesson>> {
+  if (draft.mode === 'homework' && hasUncheckedScenes(await findRevealingScenes(draft)))
+    return failWithProblem(
+      '',
+      i18next.t('writing.reveal.unchecked'),
+      i18next.t('writing.reveal.uncheckedHint'),
+    );
   freezeTitles(draft);
   const recorded = await waitForVariants(await buildPreviewDocument(draft));
   return recorded.ok ? readLesson(recorded.value, 'link') : recorded;

@@ -1,16 +1,24 @@
 /** Makes a draft from a lesson that is not the author's own, such as a ready lecture. */
 import type { Lesson } from '../../../../lessons';
+import { hasVariants } from '../../../../lessons';
 import { MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { renameDraft } from './draftEdits';
 import type { LessonDraft } from './lessonDraft';
-import { lessonToDraft, makeUniqueTitle, sanitizeSingleLineText } from './lessonDraft';
+import {
+  giveNewIdentity,
+  lessonToDraft,
+  makeUniqueTitle,
+  sanitizeSingleLineText,
+} from './lessonDraft';
 
 /**
  * A lecture joins several lessons, so a title can repeat. It then gets the name of its section.
- * Students get the same variants as before.
+ * A copy of a lesson shows the same variants as before. A copy of homework is other homework.
  */
 export function copyLesson(lesson: Lesson, title: string): LessonDraft {
-  const draft = renameDraft(title, lesson.title)(lessonToDraft(lesson));
+  const renamed = renameDraft(title, lesson.title)(lessonToDraft(lesson));
+  const keepsVariants = lesson.mode !== 'homework' && hasVariants(lesson);
+  const draft = keepsVariants ? renamed : giveNewIdentity(renamed);
   const titles: string[] = [];
   let section = '';
   for (const { title: own, part } of draft.scenes) {

@@ -39,8 +39,8 @@ export interface DraftStoreDependencies {
   readonly now: () => number;
   /** Unique ID of this browser tab. */
   readonly tab: string;
-  /** Returns the title for a conflicting copy of a lesson. */
-  readonly formatCopyTitle: (draft: LessonDraft) => string;
+  /** Gives the conflicting copy of a lesson another title. */
+  readonly renameCopy: (draft: LessonDraft) => LessonDraft;
   /** Adds what follows from an edit, in the same undo step. */
   readonly completeEdit?: (before: LessonDraft, after: LessonDraft) => LessonDraft;
 }
@@ -58,7 +58,7 @@ export function createDraftStore({
   storage,
   now,
   tab,
-  formatCopyTitle,
+  renameCopy,
   completeEdit = (_, after) => after,
 }: DraftStoreDependencies) {
   const store = createStore<DraftStoreState>(() => ({
@@ -83,7 +83,7 @@ export function createDraftStore({
     const hasConflict = storedVersion === 'newer' || storedVersion === 'apart';
     const local: StoredDraft = {
       id: hasConflict ? generateRandomId() : id,
-      draft: hasConflict ? { ...draft, title: formatCopyTitle(draft) } : draft,
+      draft: hasConflict ? renameCopy(draft) : draft,
       seen: incrementVersionVector(tab, seen),
       hasFile: get().hasFile && draft === get().draft,
     };

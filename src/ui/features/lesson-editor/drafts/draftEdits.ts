@@ -4,6 +4,7 @@
  */
 import { hasVariants } from '../../../../lessons';
 import type { LessonDraft, DraftScene } from './lessonDraft';
+import { sanitizeLabel } from './lessonDraft';
 
 /** A partial update to a scene. An undefined value removes the field. */
 export type DraftSceneChange = {
@@ -64,14 +65,16 @@ export function editDraftScene(key: string, change: DraftSceneChange) {
 }
 
 /**
- * Renames the lesson. Without a seed, its instances depend on its title, so the old title becomes the
+ * Without a seed, the title decides the variants and identifies homework, so the title becomes the
  * seed. `untitled` is the title under which a lesson without one is exported.
  */
+export function keepIdentity(draft: LessonDraft, untitled: string): LessonDraft {
+  const needsSeed = draft.mode === 'homework' || hasVariants({ v: 1, ...draft });
+  return needsSeed ? { seed: sanitizeLabel(draft.title) || untitled, ...draft } : draft;
+}
+
 export function renameDraft(title: string, untitled: string) {
-  return (draft: LessonDraft): LessonDraft => {
-    const needsSeed = draft.seed === undefined && hasVariants({ v: 1, ...draft });
-    return { ...draft, title, ...(needsSeed && { seed: draft.title.trim() || untitled }) };
-  };
+  return (draft: LessonDraft): LessonDraft => ({ ...keepIdentity(draft, untitled), title });
 }
 
 /**

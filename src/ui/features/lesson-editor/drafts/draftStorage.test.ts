@@ -21,7 +21,7 @@ const openEditor = (now = (): number => 0): DraftStore =>
     storage,
     now,
     tab: `t${++tabs}`,
-    formatCopyTitle: ({ title }) => `${title} (2)`,
+    renameCopy: (draft) => ({ ...draft, title: `${draft.title} (2)` }),
   });
 
 const scene = (key: string, say = ''): DraftScene => ({

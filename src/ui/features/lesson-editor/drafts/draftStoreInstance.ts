@@ -19,7 +19,10 @@ export const draftStore = createDraftStore({
   storage: browserDraftStorage,
   now: () => Date.now(),
   tab: generateRandomId(),
-  formatCopyTitle: (draft) => i18next.t('writing.second', { title: getLessonDisplayTitle(draft) }),
+  renameCopy: (draft) => {
+    const title = getLessonDisplayTitle(draft);
+    return renameDraft(i18next.t('writing.second', { title }), title)(draft);
+  },
   completeEdit: renumberAfterEdit,
 });
 

@@ -49,10 +49,15 @@ export const EMPTY_LESSON_DRAFT: LessonDraft = { title: '', scenes: [], variants
 const hasTemplates = (scenes: readonly LessonScene[]): boolean =>
   scenes.some(({ vary }) => vary !== undefined);
 
-/** The seed gives each homework its own instances, which do not change when it is renamed. */
-export function createHomeworkDraft(): LessonDraft {
-  return { ...EMPTY_LESSON_DRAFT, mode: 'homework', seed: generateRandomId() };
-}
+/** Makes the draft new material, with its own variants, saved answers and grading, whatever its title. */
+export const giveNewIdentity = (draft: LessonDraft): LessonDraft => ({
+  ...draft,
+  seed: generateRandomId(),
+  ...(draft.variants && { variants: {} }),
+});
+
+export const createHomeworkDraft = (): LessonDraft =>
+  giveNewIdentity({ ...EMPTY_LESSON_DRAFT, mode: 'homework' });
 
 /** Converts a lesson to an editable draft. Pass `keys` to reuse the scenes' previous keys. */
 export function lessonToDraft(document: Lesson, keys: readonly string[] = []): LessonDraft {
@@ -96,7 +101,7 @@ export const sanitizeSingleLineText = (text: string, max: number): string =>
 
 const trimAndSanitize = (text: string, max: number): string => sanitizeLessonText(text.trim(), max);
 
-const sanitizeLabel = (text: string): string =>
+export const sanitizeLabel = (text: string): string =>
   trimAndSanitize(text.replaceAll(/\s+/g, ' '), MAX_LABEL_CODE_POINTS);
 
 type TextTransform = (text: string) => string;

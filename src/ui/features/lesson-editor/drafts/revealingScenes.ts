@@ -1,8 +1,10 @@
 /** Finds what would show a student of homework an answer, and leaves it out. Students can open every scene before they submit. */
+import * as z from 'zod/mini';
 import { isAfter } from '../../../../measure/positions';
 import { isRunAskedAbout } from '../../../../lessons/sceneSteps';
 import { omitTexts } from '../../../../scenario/editing/scenarioKeys';
 import type { Playhead, Session } from '../../../../session/types';
+import { createStoredStore } from '../../../lib/storedStore';
 import { EXERCISE_ANSWER } from './createScenesFromStops';
 import { editDraftScene, findChain } from './draftEdits';
 import type { DraftScene, LessonDraft } from './lessonDraft';
@@ -67,6 +69,8 @@ export async function findRevealingScenes(draft: LessonDraft): Promise<readonly 
   const stretches = await listStretches(draft);
   const questions = stretches.filter(({ scene }) => scene.ask);
   return stretches.flatMap(({ scene, runId, last }) => {
+    // A task lets the student play the run.
+    if (scene.ask && scene.task) return { scene, question: scene };
     // No student gets two scenes of one pool.
     const isGivenToo = ({ key, pool }: DraftScene): boolean =>
       key !== scene.key && (pool === undefined || pool !== scene.pool);
@@ -76,6 +80,21 @@ export async function findRevealingScenes(draft: LessonDraft): Promise<readonly 
     return shown ? { scene, question: shown.scene } : [];
   });
 }
+
+const MAX_REMEMBERED = 1000;
+
+/** The keys of the revealing scenes that the author has chosen to keep. */
+export const keptScenesStore = createStoredStore<readonly string[]>({
+  key: 'keptScenes',
+  lifetime: 'browser',
+  initial: [],
+  parse: z.array(z.string()).parse,
+  merge: (known, added) => [...new Set([...known, ...added])].slice(-MAX_REMEMBERED),
+});
+
+/** Homework can get such scenes by an edit or from a file, and is not handed out until the author has decided. */
+export const hasUncheckedScenes = (found: readonly RevealingScene[]): boolean =>
+  found.some(({ scene }) => !keptScenesStore.read().includes(scene.key));
 
 /** `leftOut` has the keys of scenes, and names from `LESSON_TEXTS`. Every other scene keeps its stretch of the run. */
 export async function convertToHomework(

@@ -20,9 +20,8 @@ import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
 import { buildLessonDocument } from '../drafts/buildLesson';
 import { LessonLinkSection } from '../scene-form/LessonLinkSection';
 import { useEditorTexts } from '../scene-form/useEditorTexts';
-import type { LessonDraft } from '../drafts/lessonDraft';
-import { findRevealingScenes } from '../drafts/revealingScenes';
-import { handOutAsHomework } from '../drafts/answerReview';
+import { findRevealingScenes, hasUncheckedScenes } from '../drafts/revealingScenes';
+import { handOutAsHomework, handOutAsLesson } from '../drafts/answerReview';
 import { useAsyncValue } from '../../../lib/useAsyncValue';
 import { useApp } from '../../../state/context/appContext';
 
@@ -42,15 +41,11 @@ const buildStudentLesson = (): Promise<Lesson> => buildCurrentLesson().then(omit
 
 function setHomeworkMode(isOn: boolean): void {
   if (isOn) void handOutAsHomework();
-  else draftStore.change(({ mode: _, ...draft }) => draft);
+  else handOutAsLesson();
 }
 
-/** Homework may have kept such scenes, or got them later. */
-function RevealWarning({ draft }: { readonly draft: LessonDraft }): ReactNode {
+function RevealWarning({ count }: { readonly count: number }): ReactNode {
   const { t } = useEditorTexts();
-  const find = useCallback(() => findRevealingScenes(draft), [draft]);
-  const count = useAsyncValue(find, true)?.length;
-  if (!count) return null;
   return (
     <div className="callout stack stack--tight scene__warning">
       <p>{t('writing.reveal.warning', { count })}</p>
@@ -84,6 +79,14 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
   const linkKey = `${isHomework} ${draft.title}`;
   const emptyReason = draft.scenes.length === 0 ? t('writing.empty') : null;
   const reason = emptyReason ?? (problems.length > 0 ? t('writing.fixProblems') : null);
+  const checked = check?.draft;
+  const findRevealing = useCallback(
+    async () => (checked?.mode === 'homework' ? findRevealingScenes(checked) : []),
+    [checked],
+  );
+  const revealing = useAsyncValue(findRevealing, true) ?? [];
+  const studentReason =
+    reason ?? (hasUncheckedScenes(revealing) ? t('writing.reveal.unchecked') : null);
   return (
     <div className="column writing__body">
       <Button icon={ArrowLeft} autoFocus onPress={onBack}>
@@ -98,18 +101,18 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
         />
         <p className="note">{t(isHomework ? 'writing.homeworkHint' : 'writing.opened')}</p>
       </div>
-      {isHomework && check !== null && <RevealWarning draft={check.draft} />}
+      {revealing.length > 0 && <RevealWarning count={revealing.length} />}
       <section className="column writing__audience">
         <h2>{t('writing.forStudents')}</h2>
         <p className="note">{t('writing.forStudentsHint')}</p>
         <LessonLinkSection
           key={linkKey}
           label={t(isHomework ? 'writing.studentLink' : 'writing.link')}
-          reason={reason}
+          reason={studentReason}
           lesson={buildStudentLesson}
         />
         <ExportButton
-          disabledReason={reason}
+          disabledReason={studentReason}
           label={t('writing.studentFile')}
           save={async () => saveLesson(await buildStudentLesson(), 'students')}
         />

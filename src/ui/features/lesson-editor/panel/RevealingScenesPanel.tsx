@@ -18,9 +18,12 @@ export function RevealingScenesPanel({ review }: { readonly review: AnswerReview
     ...scenes.map(({ scene, question }) => ({
       id: scene.key,
       name: `${getQuestionNumber(draft, scene)}. ${getSceneDisplayTitle(scene)}`,
-      note: t(scene.ask ? 'writing.reveal.question' : 'writing.reveal.scene', {
-        title: getSceneDisplayTitle(question),
-      }),
+      note:
+        scene === question
+          ? t('writing.reveal.task')
+          : t(scene.ask ? 'writing.reveal.question' : 'writing.reveal.scene', {
+              title: getSceneDisplayTitle(question),
+            }),
     })),
     ...texts.map((id) => ({ id, name: t(`writing.reveal.${id}`), note: draft[id] })),
   ];
