@@ -32,6 +32,7 @@ export class GradingPage {
   readonly csvText: Locator;
   readonly pastedLinks: Locator;
   readonly homework: Locator;
+  readonly storedGrading: Locator;
   readonly grade: Locator;
   readonly onlyToReview: Locator;
   readonly useDraft: Locator;
@@ -47,6 +48,7 @@ export class GradingPage {
     this.csvText = main.locator('textarea[readonly]');
     this.pastedLinks = main.getByPlaceholder('Or paste links here');
     this.homework = main.getByRole('combobox', { name: 'Material' });
+    this.storedGrading = main.getByRole('combobox', { name: 'Submissions, roster and marks' });
     this.grade = main.getByRole('button', { name: 'Grade', exact: true });
     this.onlyToReview = main.getByLabel('Show only students to review');
     this.useDraft = conclave.button('Grade with the draft');

@@ -15,13 +15,17 @@ export const toLessonActivity = (loaded: LoadedLesson): Activity => ({
   loaded,
 });
 
-/** Returns what the activity's file contains. */
-export const getActivityDocument = (activity: Activity): LoadedLesson['lesson'] | Assignment =>
+/** What the activity's file contains. */
+export type ActivityDocument = LoadedLesson['lesson'] | Assignment;
+
+export const getActivityDocument = (activity: Activity): ActivityDocument =>
   activity.kind === 'assignment' ? activity.assignment : activity.loaded.lesson;
 
-/** Stays the same when the file is corrected. */
-export const getActivityId = (activity: Activity): string =>
-  `${activity.kind} ${('loaded' in activity && activity.loaded.lesson.seed) || getActivityDocument(activity).title}`;
+/** The ID in SCORM packages and in grading from 0.6. Without a seed, it changes with the title and need not be unique. */
+export const getReleasedId = (
+  document: Pick<LoadedLesson['lesson'], 'title' | 'seed' | 'mode'>,
+  kind: Activity['kind'] = 'tests' in document ? 'assignment' : (document.mode ?? 'lesson'),
+): string => `${kind} ${document.seed || document.title}`;
 
 /** Reads a lesson file or an assignment file. */
 export async function readActivityText(text: string): Promise<Result<Activity>> {

@@ -57,11 +57,14 @@ function isSameStudent(a: StudentIdentity, b: StudentIdentity): boolean {
   return kind !== undefined && a[kind] === b[kind];
 }
 
+type ChangeMatcher = (change: SavedChange) => number | undefined;
+
+export const createChangeMatcher = (students: readonly StudentGrade[]): ChangeMatcher =>
+  createIdentityMatcher(students.map(identifyStudent));
+
 /** Returns a function that finds the index of a change's student. A change that fits several students applies to none. */
-export function createChangeMatcher(
-  students: readonly StudentGrade[],
-): (change: SavedChange) => number | undefined {
-  const identities = [...students.map(identifyStudent).entries()];
+export function createIdentityMatcher(students: readonly StudentIdentity[]): ChangeMatcher {
+  const identities = [...students.entries()];
   const indexes = IDENTIFIERS.map((kind) => ({
     kind,
     rows: groupBy(identities, ([, one]) => one[kind]),

@@ -17,7 +17,7 @@ import { receiveSubmissions } from '../submissions/receiveSubmissions';
 import type { Roster } from '../rosters/roster';
 import { listUnclearNamesakes } from '../rosters/rosterIndex';
 import { warnOfStaff } from '../rosters/rosterNotes';
-import { findMismatchedScenes, scoreSubmission } from './scoreSubmission';
+import { hasMostQuestions, scoreSubmission } from './scoreSubmission';
 import { describeSender } from '../submissions/senders';
 import type { StudentInstance } from './studentInstance';
 import { createStudentInstance, listGradeColumns } from './studentInstance';
@@ -47,7 +47,7 @@ function* withProgress<T>(
 function checkLesson(item: ReceivedItem, title: string, instance: StudentInstance): ReceivedItem {
   const { submission } = item;
   if (submission === null || submission.lesson === title) return item;
-  if (2 * findMismatchedScenes(submission, instance).length < instance.length) return item;
+  if (hasMostQuestions(submission, instance)) return item;
   const problem = `The submission of ${submission.studentId} is for another lesson, "${submission.lesson}".`;
   return { ...item, submission: null, problem, claimedId: submission.studentId };
 }

@@ -47,6 +47,11 @@ export const findMismatchedScenes = (
 ): InstanceScene[] =>
   instance.filter((scene) => findAnswer(submission, scene)?.instanceHash !== scene.instanceHash);
 
+export const hasMostQuestions = (
+  submission: HomeworkSubmission,
+  instance: StudentInstance,
+): boolean => 2 * findMismatchedScenes(submission, instance).length < instance.length;
+
 /** Returns why the task is not solved, or undefined if it is. */
 function* replayTask(
   loaded: InstanceScene,

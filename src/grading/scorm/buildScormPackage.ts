@@ -1,7 +1,7 @@
 /** Builds a SCORM 1.2 package: a manifest, one activity, and the part of the site that plays it. */
 import { strFromU8, strToU8, zipSync } from 'fflate';
 import type { Activity } from '../../assignments/activity';
-import { getActivityDocument, getActivityId } from '../../assignments/activity';
+import { getActivityDocument, getReleasedId } from '../../assignments/activity';
 import { listLanguages } from '../../assignments/assignmentLanguages';
 import { omitTeacherNotes } from '../../lessons/omitTeacherNotes';
 import { findLanguage } from '../../lib/programs/programLanguage';
@@ -41,7 +41,7 @@ const toXmlText = (text: string): string =>
 function formatManifest(activity: Activity, paths: readonly string[]): string {
   const title = `<title>${toXmlText(getActivityDocument(activity).title.slice(0, MAX_TITLE_LENGTH))}</title>`;
   return `<?xml version="1.0" encoding="UTF-8"?>
-<manifest identifier="conclave-${hashText(getActivityId(activity))}" version="1" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
+<manifest identifier="conclave-${hashText(getReleasedId(getActivityDocument(activity), activity.kind))}" version="1" xmlns="http://www.imsproject.org/xsd/imscp_rootv1p1p2" xmlns:adlcp="http://www.adlnet.org/xsd/adlcp_rootv1p2">
   <metadata><schema>ADL SCORM</schema><schemaversion>1.2</schemaversion></metadata>
   <organizations default="course">
     <organization identifier="course">

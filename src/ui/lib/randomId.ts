@@ -7,3 +7,5 @@ export function generateRandomId(): string {
     .map((byte) => byte.toString(36).padStart(2, '0'))
     .join('');
 }
+
+export const isRandomId = (text: string): boolean => /^([0-7][0-9a-z]){8}$/.test(text);

@@ -5,6 +5,10 @@ export const gradingTexts = {
   'grading.activity': '1. What you handed out',
   'grading.activityHelp':
     'Use the version that your students got. Choosing it again brings back your grading.',
+  'grading.choice': 'Submissions, roster and marks',
+  'grading.separate': 'Separate for this version',
+  'grading.continues': 'Those of “{{title}}”',
+  'grading.untitled': 'Material with an unknown title',
   'grading.otherVersion':
     'Your draft of this material differs from the version that is being graded.',
   'grading.correctEnds': 'Correct the range',
@@ -138,4 +142,13 @@ export const gradingTexts = {
   'grading.notSaved': 'The mark for {{name}} was not changed. It must be from 0 to {{max}}.',
   'grading.autosaved': 'Changes apply as you type.',
   'grading.computed': 'Computed points: {{computed}}',
+
+  'grading.conflict.mark': 'Mark: {{total}} of {{maxTotal}}.',
+  'grading.conflict.accepted': 'Reviewed.',
+  'grading.conflict.note': 'Note: {{note}}',
+  'grading.conflict.roster': 'Roster',
+  'grading.conflict.file': '{{name}}, {{count}} bytes.',
+  'grading.conflict.idColumn': 'ID column: {{idColumn}}.',
+  'grading.conflict.lines_one': 'Only this one has the line: {{lines}}',
+  'grading.conflict.lines_other': 'Only this one has {{count}} lines, starting with: {{lines}}',
 } as const;

@@ -3,7 +3,10 @@ import { browserDraftStorage } from '../../features/lesson-editor/drafts/browser
 import { recordedVariants } from '../../features/lesson-editor/drafts/storedVariants';
 import type { BackupRule, ValueDeclaration } from '../../lib/backupRule';
 import type { WorkKey } from '../../lib/browserStorage';
+import { gradedVersionsStore } from '../../pages/teach/grading/gradedVersions';
 import type { GradingItemName } from '../../pages/teach/grading/gradingStorage';
+import { GRADING_DECLARATIONS } from '../../pages/teach/grading/gradingStorage';
+import { storedMarks } from '../../pages/teach/grading/storedMarks';
 import { scenarioStorage } from '../../state/drafts/scenarioStorage';
 import { storedPrograms } from '../../state/programs/storedPrograms';
 import { resultsStore } from '../../state/review/questionResults';
@@ -43,11 +46,9 @@ const DECLARATIONS: Record<Name<WorkKey> | GradingItemName, object> = {
 
   program: storedPrograms.declaration,
 
-  marks: inline('grading', String),
-  uploads: inline('grading', String),
-  text: inline('grading', String),
-  roster: inline('grading', String),
-  last: inline('grading'),
+  gradedVersions: gradedVersionsStore.declaration,
+  marks: storedMarks.declaration,
+  ...GRADING_DECLARATIONS,
 
   lessons: inline('progress'),
   practice: inline('progress'),

@@ -4,6 +4,7 @@ import { experimentFormStore } from '../../features/experiments/experimentFormSt
 import { latestExperimentStore } from '../../features/experiments/latestExperiment';
 import { experimentChoiceStore } from '../../state/stores/experimentChoiceStore';
 import { unsharedScenesStore } from '../../features/lesson-editor/drafts/questionNumbers';
+import { keptScenesStore } from '../../features/lesson-editor/drafts/revealingScenes';
 import { editorPlaceStore } from '../../features/lesson-editor/panel/editorPlace';
 import { puzzleMoveStore } from '../../features/lesson/control/savedMoves';
 import { answerDraftStore } from '../../features/lesson/player/answerDrafts';
@@ -16,6 +17,7 @@ import type { FakeStorage } from '../../lib/testing/fakeBrowser';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import { createDraft } from '../../pages/simulate/new-exercise/exerciseDraft';
 import { exerciseFormStore } from '../../pages/simulate/new-exercise/storedDrafts';
+import { gradedVersionsStore } from '../../pages/teach/grading/gradedVersions';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { replacedRunStore } from '../../state/stores/replacedRunStore';
 import { practiceStore } from '../../state/stores/practiceStore';
@@ -41,6 +43,7 @@ const EXPERIMENT = {
   checkProperties: false,
   over: { name: 'nodes', values: [3, 4] },
 } as const;
+const VERSION = { id: 'lesson A', releasedId: 'lesson A', title: 'A', isUnique: false, parts: [1] };
 
 const EXAMPLES: Record<string, ReturnType<typeof example>> = {
   answerDrafts: example(
@@ -106,6 +109,8 @@ const EXAMPLES: Record<string, ReturnType<typeof example>> = {
   ),
   results: example(resultsStore, new Map([['a', [true, 5]]]), new Map([['b', [false, 6]]])),
   ownHomework: example(ownHomeworkStore, ['Week 1'], ['Week 2', 'Week 3']),
+  keptScenes: example(keptScenesStore, ['a'], ['b']),
+  gradedVersions: example(gradedVersionsStore, [VERSION], [{ ...VERSION, title: 'B' }]),
   unsharedScenes: example(unsharedScenesStore, ['a'], ['b']),
   completed: example(getCompletionStore({ kind: 'lesson', id: 'raft' }), true, true),
   passed: example(getCompletionStore({ kind: 'assignment', id: 'bully' }), true, true),

@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { useEffect, useRef, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
-import type { Activity } from '../../../../assignments/activity';
 import { gradingTexts } from '../../../../i18n/en/teach/grading';
 import { registerUiTranslations } from '../../../../i18n/initTranslations';
 import { Button } from '../../../components/Button';
@@ -20,6 +19,7 @@ import { useApp } from '../../../state/context/appContext';
 import { ActivityPicker } from './ActivityPicker';
 import { EarlyEndWarning } from './EarlyEndWarning';
 import { IndexHeading } from '../../../features/syllabus/IndexHeading';
+import { GradingChoice } from './GradingChoice';
 import { RosterField, SubmissionsField, addSubmissions } from './GradingInputs';
 import { GradingResults } from './GradingResults';
 import { OtherVersionWarning } from './OtherVersionWarning';
@@ -33,7 +33,6 @@ import {
 } from './gradingStore';
 import { listDroppedFiles } from './readChosenFiles';
 import { showGradingError, startGrading, takeGradingRequest } from './startGrading';
-import { removeChanges } from './useChangedGrades';
 import './grading.css';
 
 registerUiTranslations(gradingTexts);
@@ -45,7 +44,7 @@ const dropSubmissions = handleFileDrop(
 export function GradingPage(): ReactNode {
   const { t } = useTranslation();
   const { modes } = useApp();
-  const { activity, result, error } = useStore(gradingStore);
+  const { activity, version, result, error } = useStore(gradingStore);
   const request = useStore(gradingRequestStore);
   const page = useRef<HTMLDivElement>(null);
   useKeepFocusInside(page);
@@ -73,6 +72,7 @@ export function GradingPage(): ReactNode {
             activity={activity}
             onChoose={(one) => void chooseActivity(one)}
           />
+          <GradingChoice />
         </fieldset>
         <SubmissionsField />
         {activity?.kind !== 'lesson' && <RosterField />}
@@ -84,15 +84,15 @@ export function GradingPage(): ReactNode {
           {error}
         </p>
       )}
-      {activity && result ? (
-        <GradingResults activity={activity} result={result} />
+      {activity && version && result ? (
+        <GradingResults activity={activity} id={version.id} result={result} />
       ) : (
         <GradeButton />
       )}
       <p role="status" className="visually-hidden">
         {result && t('grading.finished')}
       </p>
-      {activity && <StorageNote activity={activity} />}
+      {activity && <StorageNote />}
     </div>
   );
 }
@@ -125,15 +125,11 @@ function GradeButton(): ReactNode {
   );
 }
 
-function StorageNote({ activity }: { readonly activity: Activity }): ReactNode {
+function StorageNote(): ReactNode {
   const { t } = useTranslation();
   const hasFailed = useStore(storageFailureStore);
   const storedKey = hasTemporaryStorage() ? 'storage.temporary' : 'grading.stored';
   const [isAsking, setAsking] = useState(false);
-  const remove = (): void => {
-    removeChanges(activity);
-    void removeClass(activity);
-  };
   return (
     <div className="row note">
       <OwnTabOffer />
@@ -144,7 +140,7 @@ function StorageNote({ activity }: { readonly activity: Activity }): ReactNode {
         {t(isAsking ? 'grading.keep' : 'grading.askToDelete')}
       </Button>
       {isAsking && (
-        <Button variant="outlined" onPress={remove}>
+        <Button variant="outlined" onPress={() => void removeClass()}>
           {t('grading.delete')}
         </Button>
       )}

@@ -48,13 +48,15 @@ function formatSummary(
 
 export function GradingResults({
   activity,
+  id: gradingId,
   result,
 }: {
   readonly activity: Activity;
+  readonly id: string;
   readonly result: GradedClass;
 }): ReactNode {
   const { t } = useTranslation();
-  const { grades, unmatched, isUnsaved, setChange, refresh } = useChangedGrades(activity, result);
+  const { grades, unmatched, isUnsaved, setChange, refresh } = useChangedGrades(gradingId, result);
   const { students, unassigned, maxTotal } = grades;
   // The list is fixed when the filter is turned on, so that a row stays while it is being reviewed.
   const [toReview, setToReview] = useState<readonly boolean[] | null>(null);

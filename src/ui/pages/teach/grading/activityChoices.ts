@@ -1,7 +1,7 @@
 /** The activities that a lecturer can choose without a file. */
 import i18next from 'i18next';
 import type { Activity } from '../../../../assignments/activity';
-import { toLessonActivity } from '../../../../assignments/activity';
+import { getReleasedId, toLessonActivity } from '../../../../assignments/activity';
 import { ASSIGNMENT_IDS, findAssignment } from '../../../../assignments/assignmentCatalog';
 import { loadBuiltInLesson, loadPracticeTemplate } from '../../../../lessons';
 import { requireValue } from '../../../lib/labels/formatProblems';
@@ -10,6 +10,7 @@ import { browserDraftStorage } from '../../../features/lesson-editor/drafts/brow
 import { loadDraft } from '../../../features/lesson-editor/drafts/draftStorage';
 import { listStoredDrafts } from '../../../features/lesson-editor/drafts/draftSummaries';
 import { loadLessonEditor } from '../../../features/lesson-editor/panel/lazyLessonEditorLauncher';
+import type { MaterialName } from './gradedVersions';
 
 export interface ActivityChoice {
   readonly group: 'own' | 'assignment' | 'lesson' | 'practice';
@@ -29,6 +30,12 @@ async function loadOwnLesson(id: string, isForGrading: boolean): Promise<Activit
   );
   return toLessonActivity(requireValue(built));
 }
+
+export const listDraftNames = (): readonly MaterialName[] =>
+  listStoredDrafts(browserDraftStorage).covers.flatMap(({ id }) => {
+    const draft = loadDraft(browserDraftStorage, id)?.draft;
+    return draft ? { releasedId: getReleasedId(draft), title: draft.title } : [];
+  });
 
 export const listActivityChoices = (isForGrading = false): ActivityChoice[] => [
   ...listStoredDrafts(browserDraftStorage).covers.map(({ id, title }): ActivityChoice => ({

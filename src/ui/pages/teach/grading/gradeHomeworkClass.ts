@@ -1,7 +1,7 @@
 /** Grades homework in time slices, so that the page stays responsive. */
 import i18next from 'i18next';
 import type { LoadedLesson } from '../../../../lessons';
-import { finishSceneDryRun } from '../../../../lessons';
+import { finishSceneDryRun, hasVariants, readLesson } from '../../../../lessons';
 import { gradeHomework } from '../../../../grading/homework/gradeHomework';
 import { formatGradesCsvFile } from '../../../../grading/gradebooks/gradesCsv';
 import { findAnswer } from '../../../../grading/homework/scoreSubmission';
@@ -10,13 +10,16 @@ import {
   createStudentInstance,
   describeResponse,
 } from '../../../../grading/homework/studentInstance';
+import { receiveSubmissions } from '../../../../grading/submissions/receiveSubmissions';
+import type { InputFile } from '../../../../grading/submissions/submissionFiles';
 import type { SubmittedAnswer } from '../../../../lessons/submission';
 import { decodeSubmission } from '../../../../lessons/submission';
 import { splitBoldText } from '../../../../lessons/splitBoldText';
 import { requireValue } from '../../../lib/labels/formatProblems';
 import { getShareUrl } from '../../../lib/shareUrl';
-import { SLICE_MS } from '../../../lib/timeSlicing';
+import { runInTimeSlices, SLICE_MS } from '../../../lib/timeSlicing';
 import type { GradedClass, GradingJob, WorkItem } from './gradedClass';
+import { splitGradingId } from './gradedVersions';
 
 function listSceneWork(instance: InstanceScene, answer?: SubmittedAnswer): WorkItem[] {
   const {
@@ -55,15 +58,32 @@ async function listWork(lesson: LoadedLesson, link: string): Promise<WorkItem[]>
   return scenes.flatMap((scene) => listSceneWork(scene, findAnswer(submission, scene)));
 }
 
+/** Without a seed, variants depend on the title. A renamed file is graded with those that most students got. */
+async function restoreVariants(
+  loaded: LoadedLesson,
+  id: string,
+  files: readonly InputFile[],
+): Promise<LoadedLesson> {
+  const { lesson } = loaded;
+  const seed = splitGradingId(id).seedOrTitle;
+  if (lesson.seed !== undefined || lesson.title === seed || !hasVariants(lesson)) return loaded;
+  const receiving = receiveSubmissions(files);
+  let step = receiving.next();
+  await runInTimeSlices(() => step.done === true || (step = receiving.next()).done === true);
+  const count = (title: string): number =>
+    step.value!.filter(({ submission }) => submission?.lesson === title).length;
+  return count(seed) > count(lesson.title)
+    ? requireValue(await readLesson({ ...lesson, seed }, 'link'))
+    : loaded;
+}
+
 export async function gradeHomeworkClass(
-  lesson: LoadedLesson,
-  { uploads, roster, signal, onProgress }: GradingJob,
+  chosen: LoadedLesson,
+  { id, uploads, roster, signal, onProgress }: GradingJob,
 ): Promise<GradedClass> {
-  const grading = gradeHomework(
-    lesson,
-    uploads.flatMap(({ files }) => files),
-    roster,
-  );
+  const files = uploads.flatMap((upload) => upload.files);
+  const lesson = await restoreVariants(chosen, id, files);
+  const grading = gradeHomework(lesson, files, roster);
   let step = await grading.next();
   for (let sliceStartMs = performance.now(); step.done !== true; step = await grading.next()) {
     if (performance.now() - sliceStartMs < SLICE_MS) continue;

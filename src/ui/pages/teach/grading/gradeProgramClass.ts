@@ -44,7 +44,7 @@ function completeLinks(tested: TestedProgram): TestedProgram {
 
 export async function gradeProgramClass(
   assignment: Assignment,
-  { uploads, roster, signal, onProgress }: GradingJob,
+  { id, uploads, roster, signal, onProgress }: GradingJob,
 ): Promise<GradedClass> {
   requireWebAssembly();
   const { programs, skipped } = collectPrograms(uploads.flatMap(listClassFiles), roster, {
@@ -53,7 +53,7 @@ export async function gradeProgramClass(
   const grader: Grader = {
     assignment,
     base: '',
-    test: (job) => findOrComputeReport(job, () => testInWorker(job, signal)),
+    test: (job) => findOrComputeReport(id, job, () => testInWorker(job, signal)),
   };
   let done = 0;
   onProgress(0);

@@ -14,6 +14,8 @@ export interface Upload {
 }
 
 export interface GradingJob {
+  /** The ID of the stored grading. */
+  readonly id: string;
   /** Pasted text is a file with an empty path. */
   readonly uploads: readonly Upload[];
   readonly roster: Roster | null;

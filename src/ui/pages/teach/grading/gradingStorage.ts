@@ -1,18 +1,26 @@
-/** Keeps each activity's submissions and test reports in IndexedDB, so that grading continues after a reload. */
+/** Keeps each grading's submissions, roster and test reports in IndexedDB, so that it continues after a reload. */
+import i18next from 'i18next';
 import { createStore as createDatabase, del, get, getMany, keys, set, setMany } from 'idb-keyval';
+import * as z from 'zod/mini';
 import { createStore } from 'zustand/vanilla';
-import { getActivityId } from '../../../../assignments/activity';
 import type { AssignmentJob, AssignmentReport } from '../../../../assignments/types';
 import type { InputFile } from '../../../../grading/submissions/submissionFiles';
 import { fromBase64url, toBase64url } from '../../../../lib/base64url';
-import { requestPersistentStorage } from '../../../lib/browserStorage';
+import { decodeTextFile } from '../../../../scenario/parsing/decodeTextFile';
+import type { BackupRule, Choose, ValueDeclaration } from '../../../lib/backupRule';
 import { getTrustedScriptUrl } from '../../../lib/workers/trustedTypesPolicy';
 import type { Upload } from './gradedClass';
+import { declareGradingBackup } from './gradedVersions';
+
+interface RosterFile {
+  readonly file: InputFile;
+  readonly idColumn?: string | undefined;
+}
 
 export interface GradingInputs {
   readonly uploads: readonly Upload[];
   readonly text: string;
-  readonly roster: { readonly file: InputFile; readonly idColumn?: string } | null;
+  readonly roster: RosterFile | null;
 }
 
 export const NO_INPUTS: GradingInputs = { uploads: [], text: '', roster: null };
@@ -45,9 +53,22 @@ export const loadInputs = async (id: string): Promise<GradingInputs> => ({
   roster: (await read(id, 'roster')) ?? null,
 });
 
+export const isEmptyInput = (value: GradingInputs[keyof GradingInputs]): boolean =>
+  !value || (Array.isArray(value) && value.length === 0);
+
 export function saveInputs(id: string, change: Partial<GradingInputs>): void {
-  requestPersistentStorage();
-  for (const [name, value] of Object.entries(change)) void write([id, name], value);
+  for (const [name, value] of Object.entries(change))
+    void (isEmptyInput(value)
+      ? attempt(() => del([id, name], database))
+      : write([id, name], value));
+}
+
+/** Version 0.6 stored an empty text and roster for whatever was chosen. Uploads are too large to read here. */
+export async function listIdsWithInputs(): Promise<readonly string[]> {
+  const ids: string[] = [];
+  for (const key of (await attempt(() => keys<string[]>(database))) ?? [])
+    if (key.length === 2 && (key[1] === 'uploads' || (await read(...key)))) ids.push(key[0]!);
+  return ids;
 }
 
 export async function removeStoredClass(id: string): Promise<void> {
@@ -60,7 +81,7 @@ export async function removeStoredClass(id: string): Promise<void> {
 export type GradingItemName = keyof GradingInputs | 'last';
 
 export const isGradingItem = (key: string): boolean =>
-  key === 'last' || Object.keys(NO_INPUTS).some((name) => key.startsWith(`${name}.`));
+  Object.hasOwn(GRADING_DECLARATIONS, key.split('.', 1)[0]!);
 
 const encodeBytes = (_: string, value: unknown): unknown =>
   value instanceof Uint8Array ? { base64url: toBase64url(value) } : value;
@@ -72,13 +93,87 @@ function decodeBytes(name: string, value: unknown): unknown {
   return decoded.bytes;
 }
 
+const FORMAT = {
+  parse: (text: string): unknown => JSON.parse(text, decodeBytes),
+  stringify: (value: unknown): string => JSON.stringify(value, encodeBytes),
+};
+
+/** This browser's come last, because the last download from an LMS counts. */
+function combineUploads(own: readonly Upload[], offered: readonly Upload[]): readonly Upload[] {
+  const known = new Set(own.map(FORMAT.stringify));
+  return [...offered.filter((one) => !known.has(FORMAT.stringify(one))), ...own];
+}
+
+export function joinTexts(earlier: string, added: string): string {
+  if (earlier.includes(added)) return earlier;
+  return added.includes(earlier) ? added : `${earlier}\n${added}`;
+}
+
+const MAX_LINES_SHOWN = 5;
+
+/** A workbook has none. */
+function listLines({ file: { content } }: RosterFile): readonly string[] {
+  const read =
+    typeof content === 'string' ? ({ ok: true, value: content } as const) : decodeTextFile(content);
+  return read.ok && !read.value.includes('\0') ? read.value.split(/[\r\n]+/).filter(Boolean) : [];
+}
+
+/** Two rosters often have one file name, so this quotes the lines that `other` lacks. */
+function formatRoster(roster: RosterFile, other: RosterFile): string {
+  const { t } = i18next;
+  const { file, idColumn } = roster;
+  const shared = new Set(listLines(other));
+  const lines = listLines(roster).filter((line) => !shared.has(line));
+  const shown = lines.slice(0, MAX_LINES_SHOWN).join(' · ');
+  return [
+    t('grading.conflict.file', { name: file.path, count: file.content.length }),
+    idColumn !== undefined && t('grading.conflict.idColumn', { idColumn }),
+    lines.length > 0 && t('grading.conflict.lines', { count: lines.length, lines: shown }),
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+function chooseRoster(own: RosterFile, offered: RosterFile, choose: Choose): RosterFile {
+  const side = choose({
+    label: i18next.t('grading.conflict.roster'),
+    own: formatRoster(own, offered),
+    offered: formatRoster(offered, own),
+  });
+  return { own, offered }[side];
+}
+
+const declareEntry = <T>(schema: z.ZodMiniType<T>, backup: BackupRule<T>): ValueDeclaration<T> => ({
+  format: FORMAT,
+  parse: (stored) => schema.parse(stored),
+  backup,
+});
+
+const fileSchema = z.object({
+  path: z.string(),
+  content: z.union([z.string(), z.instanceof(Uint8Array)]),
+});
+
+export const GRADING_DECLARATIONS = {
+  uploads: declareEntry<readonly Upload[]>(
+    z.array(z.object({ names: z.array(z.string()), files: z.array(fileSchema) })),
+    declareGradingBackup(combineUploads),
+  ),
+  text: declareEntry(z.string(), declareGradingBackup(joinTexts)),
+  roster: declareEntry<RosterFile>(
+    z.object({ file: fileSchema, idColumn: z.optional(z.string()) }),
+    declareGradingBackup(chooseRoster),
+  ),
+  last: declareEntry(z.string(), { kind: 'grading', combine: (own) => ({ value: own }) }),
+} satisfies Record<GradingItemName, unknown>;
+
 /** Rejects if storage is blocked. */
 export async function readGradingItems(): Promise<ReadonlyMap<string, string>> {
   const found = (await keys<string[]>(database)).filter(({ length }) => length <= 2);
   const values = await getMany<unknown>(found, database);
   const empty = Object.values(NO_INPUTS).map((value) => JSON.stringify(value));
   const items = found.map(
-    (key, at) => [key.toReversed().join('.'), JSON.stringify(values[at], encodeBytes)] as const,
+    (key, at) => [key.toReversed().join('.'), FORMAT.stringify(values[at])] as const,
   );
   return new Map(items.filter(([, text]) => !empty.includes(text)));
 }
@@ -88,19 +183,17 @@ export const writeGradingItems = async (
   items: readonly (readonly [string, string])[],
 ): Promise<void> =>
   setMany(
-    items.map(([key, text]) => [
-      key.split(/\.(.*)/s, 2).toReversed(),
-      JSON.parse(text, decodeBytes),
-    ]),
+    items.map(([key, text]) => [key.split(/\.(.*)/s, 2).toReversed(), FORMAT.parse(text)]),
     database,
   );
 
 /** Tests are deterministic, so a report holds until the assignment changes, or the hash in the worker's name. */
 export async function findOrComputeReport(
+  id: string,
   { assignment, language = 'javascript', program }: AssignmentJob,
   compute: () => Promise<AssignmentReport>,
 ): Promise<AssignmentReport> {
-  const key = [getActivityId({ kind: 'assignment', assignment }), language, program];
+  const key = [id, language, program];
   const version = `${getTrustedScriptUrl('worker')} ${JSON.stringify(assignment)}`;
   const stored = await read<{ version: string; report: AssignmentReport }>(...key);
   if (stored?.version === version) return stored.report;

@@ -1,23 +1,35 @@
 /** The activity, the submissions and the results on the grading page. Grading continues while another page is shown. */
 import { createStore } from 'zustand/vanilla';
 import type { Activity } from '../../../../assignments/activity';
-import { getActivityDocument, getActivityId } from '../../../../assignments/activity';
+import { getActivityDocument, readActivityText } from '../../../../assignments/activity';
 import { openRosterFile } from '../../../../grading/rosters/rosterFile';
 import { requireValue } from '../../../lib/labels/formatProblems';
+import { listDraftNames } from './activityChoices';
 import { checkTaskAnswers } from './checkTaskAnswers';
+import type { Surroundings } from './findGrading';
+import { describeVersion, findBuiltInLab, findGradingId, isUnclaimed } from './findGrading';
+import type { GradedVersion } from './gradedVersions';
+import { gradedVersionsStore, isSameVersion, rememberVersion } from './gradedVersions';
 import type { GradedClass, GradingJob, Upload } from './gradedClass';
 import { gradeHomeworkClass } from './gradeHomeworkClass';
 import type { GradingInputs } from './gradingStorage';
 import {
   NO_INPUTS,
+  isEmptyInput,
+  joinTexts,
+  listIdsWithInputs,
   loadInputs,
+  loadLastActivity,
   removeStoredClass,
   saveInputs,
   saveLastActivity,
 } from './gradingStorage';
+import { storedMarks } from './storedMarks';
 
 interface GradingState extends GradingInputs {
   readonly activity: Activity | null;
+  /** The activity's version, with the ID of its grading. */
+  readonly version: GradedVersion | null;
   /** Null unless grading is under way. */
   readonly progress: { readonly share: number | null } | null;
   readonly result: GradedClass | null;
@@ -30,6 +42,7 @@ const NO_RESULT = { progress: null, result: null, error: '', opened: null } as c
 
 export const gradingStore = createStore<GradingState>(() => ({
   activity: null,
+  version: null,
   ...NO_INPUTS,
   ...NO_RESULT,
 }));
@@ -44,10 +57,13 @@ export function cancelGrading(): void {
 
 /** Cancels any grading and clears its result, which is now out of date. */
 export function setInputs(change: Partial<GradingInputs>): void {
-  const { activity } = gradingStore.getState();
+  const { version } = gradingStore.getState();
   cancelGrading();
   gradingStore.setState(change);
-  if (activity !== null) saveInputs(getActivityId(activity), change);
+  if (version === null) return;
+  // Material that was only looked at must not claim an ID.
+  if (!Object.values(change).every(isEmptyInput)) rememberVersion(version);
+  saveInputs(version.id, change);
 }
 
 /** A ZIP file or folder that is added again replaces the earlier one. Students' own files often share a name. */
@@ -58,16 +74,43 @@ export function joinUploads(earlier: readonly Upload[], added: readonly Upload[]
   return [...earlier.filter((one) => !isReplaced(one)), ...added];
 }
 
-export const joinTexts = (earlier: string, added: string): string =>
-  earlier.includes(added) ? earlier : `${earlier}\n${added}`.trimStart();
+export const readSurroundings = async (): Promise<Surroundings> => ({
+  storedIds: [...new Set([...(await listIdsWithInputs()), ...storedMarks.ids()])],
+  graded: gradedVersionsStore.read(),
+  drafts: listDraftNames(),
+});
 
-/** Brings back the activity's stored submissions, and adds those that belong to no activity yet. */
-export async function chooseActivity(activity: Activity): Promise<void> {
-  const id = getActivityId(activity);
+/** Version 0.6 kept only the last graded file. It claims its grading, which a renamed file can then find. */
+async function claimLastGrading(): Promise<void> {
+  const around = await readSurroundings();
+  const text = around.storedIds.some((id) => isUnclaimed(id, around)) && (await loadLastActivity());
+  const read = text ? await readActivityText(text) : null;
+  if (!read?.ok) return;
+  const version = describeVersion(getActivityDocument(read.value));
+  // It may be an earlier release's version of that lab.
+  if (findBuiltInLab(version.title) || around.graded.some((one) => isSameVersion(one, version)))
+    return;
+  if (isUnclaimed(version.releasedId, around))
+    rememberVersion({ ...version, id: version.releasedId });
+}
+
+/** Brings back the activity's stored grading, or the one with `chosenId`, and adds the inputs that belong to no activity yet. */
+export async function chooseActivity(activity: Activity, chosenId?: string): Promise<void> {
+  await claimLastGrading();
+  const around = await readSurroundings();
+  const described = describeVersion(getActivityDocument(activity));
+  const id = chosenId ?? findGradingId(described, around);
+  const version = { ...described, id };
+  if (chosenId !== undefined || around.storedIds.includes(id)) rememberVersion(version);
   const stored = await loadInputs(id);
   const before = gradingStore.getState();
-  const isSame = before.activity !== null && getActivityId(before.activity) === id;
-  gradingStore.setState({ activity, ...(!isSame && stored) });
+  // The result belongs to the former grading, and must not be shown with this one's marks.
+  gradingStore.setState({
+    activity,
+    version,
+    ...NO_RESULT,
+    ...(before.version?.id !== id && stored),
+  });
   if (before.activity === null)
     setInputs({
       ...(before.uploads.length > 0 && { uploads: joinUploads(stored.uploads, before.uploads) }),
@@ -81,12 +124,17 @@ export async function chooseActivity(activity: Activity): Promise<void> {
 /** Leaves the activity's submissions in storage. */
 export function closeActivity(): void {
   cancelGrading();
-  gradingStore.setState({ activity: null, ...NO_INPUTS });
+  gradingStore.setState({ activity: null, version: null, ...NO_INPUTS });
 }
 
-export async function removeClass(activity: Activity): Promise<void> {
+export async function removeClass(): Promise<void> {
+  const { id } = gradingStore.getState().version!;
   closeActivity();
-  await removeStoredClass(getActivityId(activity));
+  storedMarks.at(id).clear();
+  const others = gradedVersionsStore.read().filter((one) => one.id !== id);
+  if (others.length > 0) gradedVersionsStore.save(others);
+  else gradedVersionsStore.clear();
+  await removeStoredClass(id);
 }
 
 export function listSubmitted({ activity, uploads, text }: GradingState): readonly Upload[] {
@@ -107,9 +155,9 @@ async function gradeClass(activity: Activity, job: GradingJob): Promise<GradedCl
 export async function gradeInputs(): Promise<void> {
   cancelGrading();
   const { signal } = controller;
-  const { activity, roster: given } = gradingStore.getState();
+  const { activity, version, roster: given } = gradingStore.getState();
   const uploads = listSubmitted(gradingStore.getState());
-  if (activity === null || uploads.length === 0) return;
+  if (activity === null || version === null || uploads.length === 0) return;
   const update = (change: Partial<GradingState>): void => {
     if (!signal.aborted) gradingStore.setState(change);
   };
@@ -123,7 +171,7 @@ export async function gradeInputs(): Promise<void> {
         : null;
     update({
       progress: null,
-      result: await gradeClass(activity, { uploads, roster, signal, onProgress }),
+      result: await gradeClass(activity, { id: version.id, uploads, roster, signal, onProgress }),
     });
   } catch (error) {
     update({ progress: null, error: (error as Error).message });

@@ -1,10 +1,9 @@
 /** Decides what to grade: what another page asked for, what the submissions name, or what was graded last. */
 import i18next from 'i18next';
-import {
-  getActivityDocument,
-  readActivityText,
-  toLessonActivity,
-} from '../../../../assignments/activity';
+import type { Activity } from '../../../../assignments/activity';
+import { readActivityText, toLessonActivity } from '../../../../assignments/activity';
+import { hasMostQuestions } from '../../../../grading/homework/scoreSubmission';
+import { createStudentInstance } from '../../../../grading/homework/studentInstance';
 import { findLessonByTitle } from '../../../../lessons/findByCurrentOrFormerTitle';
 import { findLessonTitleInAnswers } from '../../../../grading/tasks/grading';
 import { loadBuiltInLesson } from '../../../../lessons';
@@ -14,13 +13,12 @@ import { requireValue } from '../../../lib/labels/formatProblems';
 import type { GradingRequest } from '../../../state/actions/openGradingPage';
 import { gradingRequestStore } from '../../../state/actions/openGradingPage';
 import { builtInLessons } from '../../../state/catalog/lessons.precomputed';
-import { loadLastActivity } from './gradingStorage';
+import { joinTexts, loadLastActivity } from './gradingStorage';
 import {
   chooseActivity,
   closeActivity,
   gradeInputs,
   gradingStore,
-  joinTexts,
   listSubmitted,
   setInputs,
 } from './gradingStore';
@@ -50,15 +48,19 @@ async function restoreLastActivity(): Promise<void> {
   if (activity && isUntouched()) await chooseActivity(activity);
 }
 
+/** The title in a submission may be a former one, or that of other homework too. */
+async function belongsTo(activity: Activity, text: string): Promise<boolean> {
+  if (activity.kind === 'assignment') return false;
+  const submission = requireValue(decodeSubmission(text));
+  const instance = await createStudentInstance(activity.loaded, submission.studentId);
+  return instance.ok && hasMostQuestions(submission, instance.value);
+}
+
 async function fulfill({ lesson, submission }: GradingRequest): Promise<void> {
   await (lesson ? chooseActivity(toLessonActivity(lesson)) : restoreLastActivity());
   if (submission === undefined) return;
   const { activity } = gradingStore.getState();
-  if (
-    activity &&
-    getActivityDocument(activity).title !== requireValue(decodeSubmission(submission)).lesson
-  )
-    closeActivity();
+  if (activity && !(await belongsTo(activity, submission))) closeActivity();
   setInputs({ text: joinTexts(gradingStore.getState().text, submission) });
   await startGrading();
 }

@@ -1,7 +1,5 @@
-/** Stores the lecturer's changes to an activity's marks, and applies them to the computed grades. */
+/** Saves the lecturer's changes to the marks, and applies them to the computed grades. */
 import { useEffect, useMemo, useReducer } from 'react';
-import type { Activity } from '../../../../assignments/activity';
-import { getActivityId } from '../../../../assignments/activity';
 import type { ClassGrades, MarkChange } from '../../../../grading/gradeTypes';
 import type { MarkContext, SavedChange } from '../../../../grading/gradebooks/markChanges';
 import {
@@ -11,23 +9,13 @@ import {
   recordChange,
 } from '../../../../grading/gradebooks/markChanges';
 import { hashText } from '../../../../lib/rollingHash';
-import type { StorageKey } from '../../../lib/browserStorage';
-import { readLocalStorage, removeLocalStorage, watchOtherTabs } from '../../../lib/browserStorage';
-import { discardUnsavedWork, readUnsavedWork, saveOrHoldWork } from '../../../lib/unsavedWork';
 import type { GradedClass } from './gradedClass';
-
-const getKey = (activity: Activity): StorageKey => `marks.${getActivityId(activity)}`;
-const readText = (key: StorageKey): string => readUnsavedWork(key) ?? readLocalStorage(key) ?? '[]';
+import { storedMarks } from './storedMarks';
 
 const getContext = ({ grades, submissions }: GradedClass, at: number): MarkContext => ({
   submission: hashText(submissions[at]!),
   maxTotal: grades.maxTotal,
 });
-
-export function removeChanges(activity: Activity): void {
-  removeLocalStorage(getKey(activity));
-  discardUnsavedWork(getKey(activity));
-}
 
 export interface ChangedGrades {
   readonly grades: ClassGrades;
@@ -39,14 +27,15 @@ export interface ChangedGrades {
   readonly refresh: () => void;
 }
 
-export function useChangedGrades(activity: Activity, result: GradedClass): ChangedGrades {
+export function useChangedGrades(id: string, result: GradedClass): ChangedGrades {
   const { grades } = result;
   const [, render] = useReducer((count: number) => count + 1, 0);
-  const key = getKey(activity);
-  useEffect(() => watchOtherTabs(key, render), [key]);
-  const text = readText(key);
+  const marks = storedMarks.at(id);
+  useEffect(() => storedMarks.watch(render), []);
+  // Unlike the list, its text stays equal between renders.
+  const text = JSON.stringify(marks.read());
   const findStudent = useMemo(() => createChangeMatcher(grades.students), [grades]);
-  const isUnsaved = readUnsavedWork(key) !== null;
+  const isUnsaved = marks.isHeld();
   const changed = useMemo(() => {
     const changes = JSON.parse(text) as SavedChange[];
     const matches = new Map(changes.map((one) => [findStudent(one), one]));
@@ -62,7 +51,7 @@ export function useChangedGrades(activity: Activity, result: GradedClass): Chang
     };
   }, [findStudent, grades, result, text]);
   const setChange: ChangedGrades['setChange'] = (at, edit) => {
-    const all = JSON.parse(readText(key)) as SavedChange[];
+    const all = marks.read();
     const changes = all.filter((one) => findStudent(one) !== at);
     // Editing the note does not confirm the decision.
     const kept = 'isAccepted' in edit ? undefined : all.findLast((one) => findStudent(one) === at);
@@ -70,7 +59,7 @@ export function useChangedGrades(activity: Activity, result: GradedClass): Chang
       ? { ...kept, ...edit }
       : recordChange(grades.students[at]!, { isAccepted: false, ...edit }, getContext(result, at));
     if (isDecision(change) || change.note !== '') changes.push(change);
-    const isSaved = saveOrHoldWork(key, JSON.stringify(changes), true);
+    const isSaved = marks.save(changes);
     // The table shows only whether there is a note.
     const isOnlyReworded = Boolean(kept?.note) && change.note !== '';
     if (!isOnlyReworded || isSaved === isUnsaved) render();

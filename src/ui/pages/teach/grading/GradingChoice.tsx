@@ -1,0 +1,39 @@
+/** A file cannot always say whether it was renamed or copied, so the lecturer can choose the grading that it continues. */
+import type { ReactNode } from 'react';
+import { useCallback } from 'react';
+import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
+import { Select } from '../../../components/forms/Select';
+import { useAsyncValue } from '../../../lib/useAsyncValue';
+import { isSameVersion, nameGrading } from './gradedVersions';
+import { chooseActivity, gradingStore, readSurroundings } from './gradingStore';
+import { listGradingChoices } from './findGrading';
+
+export function GradingChoice(): ReactNode {
+  const { t } = useTranslation();
+  const activity = useStore(gradingStore, (state) => state.activity);
+  const version = useStore(gradingStore, (state) => state.version);
+  const options = useAsyncValue(
+    useCallback(async () => {
+      if (version === null) return null;
+      const around = await readSurroundings();
+      const { ownId, otherIds } = listGradingChoices(version, around);
+      const others = around.graded.filter((one) => !isSameVersion(one, version));
+      const continued = otherIds.map((value) => ({
+        value,
+        label: t('grading.continues', { title: nameGrading(value, others, around.drafts) }),
+      }));
+      return [{ value: ownId, label: t('grading.separate') }, ...continued];
+    }, [t, version]),
+    true,
+  );
+  if (!activity || !version || !options || options.length < 2) return null;
+  return (
+    <Select
+      label={t('grading.choice')}
+      value={version.id}
+      options={options}
+      onChange={(id) => void chooseActivity(activity, id)}
+    />
+  );
+}
