@@ -92,21 +92,11 @@ function getDecorations(
   return kind === 'replica' ? fle.decorations(world, node).filter((one) => one.kind !== 'log') : [];
 }
 
-type ZnodeFormat = (node: number) => string;
-
-/** JSON output keeps its released form, "n_3", while the page shows "0003". */
-function showZnodes<State>(list: (s: State, format: ZnodeFormat) => Variables) {
-  return (s: State): Variables => {
-    const shown = list(s, formatZnode);
-    return list(s, (node) => `n_${node}`).map((one, i) => ({ ...one, shown: shown[i]!.value }));
-  };
-}
-
-function getServerVariables(s: ServerState, format: ZnodeFormat): Variables {
+function getServerVariables(s: ServerState): Variables {
   const { zxid, sessions, nodes } = getLatestDataTree(s);
   const tree = {
     zxid,
-    nodes: nodes.map(({ node, owner }) => `${format(node)}: ${owner}`),
+    nodes: nodes.map(({ node, owner }) => `${formatZnode(node)}: ${owner}`),
     sessions: sessions.map(({ session, client }) => `${session}: ${client}`),
   };
   return [
@@ -114,22 +104,22 @@ function getServerVariables(s: ServerState, format: ZnodeFormat): Variables {
     ...listVariables(tree, { durable: s.stable.tree !== null }),
     ...listVariables({
       connections: s.conns.map(({ client }) => client),
-      watches: s.watches.map(({ node, client }) => `${client} watches ${format(node)}`),
+      watches: s.watches.map(({ node, client }) => `${client} watches ${formatZnode(node)}`),
       expires: s.tracked.map(({ session, expireUs }) => `${session}: ${formatMs(expireUs)}`),
       touched: s.touched,
     }),
   ];
 }
 
-function getClientVariables(s: ClientState, format: ZnodeFormat): Variables {
+function getClientVariables(s: ClientState): Variables {
   return listVariables({
     link: s.link,
     session: s.session,
-    node: s.node === null ? null : format(s.node),
+    node: s.node === null ? null : formatZnode(s.node),
     guid: s.guid,
     czxid: s.czxid,
     leads: s.leads,
-    watching: s.watching === null ? null : format(s.watching),
+    watching: s.watching === null ? null : formatZnode(s.watching),
     first: s.first?.owner ?? null,
     asked: s.asked,
   });
@@ -138,7 +128,7 @@ function getClientVariables(s: ClientState, format: ZnodeFormat): Variables {
 const server: KindOptions = {
   glyph: 'store',
   place: 'service',
-  variables: showZnodes(getServerVariables),
+  variables: getServerVariables,
 };
 
 export const presentation: PresentationOptions = {
@@ -184,7 +174,7 @@ export const presentation: PresentationOptions = {
   leadsBy: 'why.smallest',
   heldBy: findBlockingSession,
   underLeader: describePolling,
-  variables: showZnodes(getClientVariables),
+  variables: getClientVariables,
   keyVariables: ['watching', 'zxid'],
   summaryVariables: ['node', 'watching', 'zxid'],
   decorations: getDecorations,

@@ -67,11 +67,11 @@ describe('presentation', () => {
     expect(watches.map((one) => one?.row)).toEqual(rows);
   });
 
-  it('shows a znode as 0003, and keeps n_3 as its JSON value', () => {
+  it('names a znode by its sequence number', () => {
     const run = startRun(1).to(1000);
     const last = run.client(run.server('s1').tree.nodes[3]!.owner);
     const variable = presentation.variables(last).find(({ name }) => name === 'node');
-    expect(variable).toMatchObject({ value: 'n_3', shown: '0003' });
+    expect(variable).toMatchObject({ value: '0003' });
   });
 
   it('shows both session timeouts and each candidate’s server connection', () => {
