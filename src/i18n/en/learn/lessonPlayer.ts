@@ -23,6 +23,7 @@ export const lessonPlayerTexts = {
   'lesson.givens': 'Givens',
   'lesson.cluster.same': 'Same cluster as in the previous question.',
   'lesson.cluster.new': 'New cluster: it differs from the previous question.',
+  'lesson.originalRun': 'The original run goes on here, without your actions.',
   'lesson.practice': 'Practice',
   'lesson.watch': 'Watch the run',
   'lesson.solution': 'Worked solution',

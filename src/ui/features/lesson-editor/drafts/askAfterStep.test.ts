@@ -11,6 +11,7 @@ import { finishSceneDryRun, readLesson } from '../../../../lessons';
 import { unwrap } from '../../../../lessons/testing/loadTestLesson';
 import { narrationTexts } from '../../../../narration/narrationTexts';
 import type { Scenario } from '../../../../scenario/types';
+import { returnsToOriginalRun } from '../../lesson/control/sceneDisplayRules';
 import {
   findSequel,
   findShownStep,
@@ -164,6 +165,18 @@ it('suggests no question whose answer is in the picture', async () => {
 
 it('keeps every step after a task where it was', async () => {
   expect(await play(await addTo(demo, 'n5 crashes', { task }))).toMatchObject(stretches);
+});
+
+it('lets the player tell that the step after a task leaves out the student’s actions', async () => {
+  for (const [at, { title }] of demo.scenes.slice(0, -1).entries()) {
+    const draft = await addTo(demo, title, { task });
+    const lesson = draftToLesson(draft, new Map(), { lesson: 'Test', scene: String });
+    const loaded = unwrap(await readLesson(lesson, 'link'));
+    const told = [...loaded.scenes.keys()].filter((index) =>
+      returnsToOriginalRun({ loaded, instance: null, at: index }),
+    );
+    expect(told, title).toEqual([at + 2]);
+  }
 });
 
 it('lists a later question of the same run, and plays what is kept as before', async () => {

@@ -49,6 +49,16 @@ export function compareWithPreviousScene({ loaded, at }: Position): 'same' | 'ne
   return JSON.stringify(previous.scenario) === JSON.stringify(current.scenario) ? 'same' : 'new';
 }
 
+/** True if the learner could change the run that was last shown, and this scene goes on with it unchanged. */
+export function returnsToOriginalRun({ loaded: { scenes }, at }: Position): boolean {
+  const current = scenes[at];
+  const previous = scenes.slice(0, at).findLast(({ scene }) => !scene.textOnly);
+  if (!current || current.scene.textOnly || !(previous?.scene.task ?? previous?.scene.freePlay))
+    return false;
+  const isNewExercise = (current.scene.ask ?? current.scene.task) && opensOnInitialState(current);
+  return !isNewExercise && JSON.stringify(previous.scenario) === JSON.stringify(current.scenario);
+}
+
 export const isPuzzleScene = ({ loaded, at }: Position): boolean =>
   isPuzzle(loaded.lesson.scenes[at] ?? {});
 

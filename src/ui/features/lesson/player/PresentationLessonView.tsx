@@ -18,6 +18,7 @@ import { Button } from '../../../components/Button';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { goToLessonScene } from '../control/lessonController';
+import { returnsToOriginalRun } from '../control/sceneDisplayRules';
 import { chooseSlideKind, hasGivensOnSlide } from '../control/sceneLayout';
 import { RulesCard } from './RulesCard';
 import { SceneDiagram } from './SceneDiagram';
@@ -114,6 +115,7 @@ function SceneText({ activeLesson }: Props): ReactNode {
   if (run === null || slide === null) return null;
   return (
     <>
+      {returnsToOriginalRun(activeLesson) && <p>{t('lesson.originalRun')}</p>}
       <Paragraph text={slide.say} links={run.scene.scene.links} />
       <Paragraph text={slide.question} className="room__ask" id="room-ask" />
       {slide.options.length > 0 && (

@@ -15,6 +15,7 @@ import {
   isRunWithheld,
   isSheetShown,
   needsGivens,
+  returnsToOriginalRun,
 } from '../control/sceneDisplayRules';
 import { SceneDiagram } from './SceneDiagram';
 import { SceneFigure, SceneGivens } from './SceneGivens';
@@ -58,11 +59,15 @@ export function SceneBody({ activeLesson, report, Question }: Props): ReactNode 
         {introduction}
       </>
     );
+  const originalRun = returnsToOriginalRun(activeLesson) && (
+    <p className="lesson__original">{t('lesson.originalRun')}</p>
+  );
   // CSS delays the loading message, because a lesson scene usually opens instantly.
   // A step's text does not wait for its run, so that the panel is never blank between steps.
   if (run === null || phase === 'opens')
     return (
       <>
+        {originalRun}
         {isNarrated && introduction}
         <p className="lesson__wait">{t('lesson.opening')}</p>
       </>
@@ -98,6 +103,7 @@ export function SceneBody({ activeLesson, report, Question }: Props): ReactNode 
   const isOnlyWatched = ask === undefined && task === undefined && !isRunWithheld(activeLesson);
   return (
     <>
+      {originalRun}
       {introduction}
       <SceneDiagram activeLesson={activeLesson} />
       {rules && <RulesCard rules={rules} />}
