@@ -1,6 +1,7 @@
 /** Solves puzzles by mouse, by keyboard and on a phone. */
 import type { Locator, Page } from 'playwright/test';
 import { expectNoAxeViolations } from '../support/axeChecks';
+import { ConclavePage } from '../support/conclavePageObject';
 import { getBox } from '../support/geometry';
 import { LessonPage } from '../support/lessonPageObject';
 import { openRun } from '../support/openRun';
@@ -12,12 +13,8 @@ test.use({ ...PAUSED, permissions: ['clipboard-write'] });
 const openLevel = async (page: Page, level: number): Promise<LessonPage> =>
   new LessonPage(await openRun(page, `#learn=course/be-the-network&scene=${level}`));
 
-/** `n1>n2` stands for the link's vote or request for one. */
-function findMove(page: Page, move: string): Locator {
-  const [from, to] = move.split('>');
-  const name = to ? new RegExp(`^Deliver .*vote.* from ${from} to ${to}$`, 'i') : move;
-  return page.getByRole('button', { name, exact: true });
-}
+const findMove = (page: Page, move: string): Locator =>
+  new LessonPage(new ConclavePage(page)).move(move);
 
 const listMoves = (page: Page): Locator =>
   page.getByRole('list', { name: 'Your moves' }).getByRole('listitem');
@@ -113,7 +110,7 @@ test('a level is solved by keyboard', async ({ page }) => {
   await expect(lesson.conclave.button('Next level')).toBeFocused();
 
   await test.step('the end counts the solved levels', async () => {
-    await lesson.panel.getByRole('button', { name: /list all levels$/ }).click();
+    await lesson.levelList.click();
     await page.getByText('10. The real thing').click();
     await expect(lesson.title).toHaveText('The real thing');
     await lesson.conclave.button('Skip').click();

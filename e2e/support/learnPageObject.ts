@@ -8,11 +8,14 @@ export class LearnPage {
   /** The card with the lesson to continue with. */
   readonly nextCard: Locator;
   readonly next: Locator;
+  /** The row of the puzzles among the study tools. */
+  readonly puzzles: Locator;
 
   constructor(readonly conclave: ConclavePage) {
     this.main = conclave.page.getByRole('main');
     this.nextCard = this.main.locator('.learn__next');
     this.next = this.nextCard.getByRole('link');
+    this.puzzles = this.main.getByRole('link', { name: 'Puzzles', exact: true });
   }
 
   async open(): Promise<this> {

@@ -30,6 +30,7 @@ export class LessonPage {
   /** The links to the next activities, on the last screen. */
   readonly nextActivities: Locator;
   readonly sceneList: Locator;
+  readonly levelList: Locator;
   readonly next: Locator;
   readonly skip: Locator;
   readonly retry: Locator;
@@ -58,6 +59,7 @@ export class LessonPage {
       .getByRole('navigation', { name: 'What comes next' })
       .getByRole('link');
     this.sceneList = this.panel.getByRole('button', { name: /list all scenes$/ });
+    this.levelList = this.panel.getByRole('button', { name: /list all levels$/ });
     this.next = conclave.button('Next');
     this.skip = this.panel.getByRole('button', { name: 'Skip' });
     this.retry = conclave.button('Retry');
@@ -105,6 +107,22 @@ export class LessonPage {
     await this.conclave.page.getByRole('menuitemradio', { name }).click();
     await expect(this.title).toHaveText(title);
     await expect(this.body.locator('.lesson__wait')).toHaveCount(0);
+  }
+
+  async goToLevel(level: number): Promise<void> {
+    await this.levelList.click();
+    await this.conclave.page
+      .getByRole('menuitemradio')
+      .nth(level - 1)
+      .click();
+    await expect(this.levelList).toContainText(`Level ${level} of`);
+  }
+
+  /** Finds a puzzle's move. `n1>n2` stands for the link's vote or request for one. */
+  move(move: string): Locator {
+    const [from, to] = move.split('>');
+    const name = to ? new RegExp(`^Deliver .*vote.* from ${from} to ${to}$`, 'i') : move;
+    return this.conclave.page.getByRole('button', { name, exact: true });
   }
 
   /** Uses the keyboard to choose an action on a task's card. */

@@ -121,6 +121,7 @@ export const lessonPlayerTexts = {
   'puzzle.answer': 'Go to the question',
   'puzzle.answerShort': 'Question',
   'puzzle.copyTip': 'Copy a link that replays your moves',
+  'puzzle.isSolved': 'Solved',
   'puzzle.score': 'Puzzles solved: {{solved}} of {{all}}.',
   'puzzle.skipLink': 'Skip to the moves in the picture',
   'puzzle.next': 'Next level',

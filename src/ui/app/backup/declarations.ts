@@ -9,33 +9,18 @@ import { GRADING_DECLARATIONS } from '../../pages/teach/grading/gradingStorage';
 import { storedMarks } from '../../pages/teach/grading/storedMarks';
 import { scenarioStorage } from '../../state/drafts/scenarioStorage';
 import { storedPrograms } from '../../state/programs/storedPrograms';
+import { latestTestStore } from '../../state/review/latestTest';
 import { resultsStore } from '../../state/review/questionResults';
+import { completedFlags, passedFlags } from '../../state/stores/achievements';
+import { latestActivityStore } from '../../state/stores/latestActivity';
+import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { ownHomeworkStore } from '../../state/stores/ownHomework';
+import { practiceStore } from '../../state/stores/practiceStore';
 import { storedHomework } from '../../state/stores/storedHomework';
 
 type Name<Key> = Key extends `${infer Start}.${string}` ? Start : Key;
 
 export type WorkDeclaration = ValueDeclaration<unknown> & { readonly backup: BackupRule<unknown> };
-
-/** For the stores that have no rule of their own yet. */
-const inline = (
-  kind: BackupRule<unknown>['kind'],
-  name?: (id: string) => string,
-): WorkDeclaration => ({
-  parse: (stored) => stored,
-  backup: {
-    kind,
-    ...(name && { name: (_, id) => name(id) }),
-    combine: (own, offered, choose) => {
-      const side = choose({
-        label: '',
-        own: JSON.stringify(own),
-        offered: JSON.stringify(offered),
-      });
-      return { value: { own, offered }[side] };
-    },
-  },
-});
 
 const DECLARATIONS: Record<Name<WorkKey> | GradingItemName, object> = {
   scenario: scenarioStorage.family.declaration,
@@ -50,13 +35,13 @@ const DECLARATIONS: Record<Name<WorkKey> | GradingItemName, object> = {
   marks: storedMarks.declaration,
   ...GRADING_DECLARATIONS,
 
-  lessons: inline('progress'),
-  practice: inline('progress'),
-  results: { ...resultsStore.declaration, backup: { kind: 'progress' } },
-  test: inline('progress'),
-  completed: inline('progress'),
-  passed: inline('progress'),
-  latestActivity: inline('progress'),
+  lessons: lessonProgressStore.declaration,
+  practice: practiceStore.declaration,
+  results: resultsStore.declaration,
+  test: latestTestStore.declaration,
+  completed: completedFlags.declaration,
+  passed: passedFlags.declaration,
+  latestActivity: latestActivityStore.declaration,
 };
 
 /** Returns null for what is not work, such as this device's settings. */

@@ -4,8 +4,13 @@ import { listOwnMoves } from '../../../lessons/puzzles/replayMoves';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { findOfferedMove } from '../../../session/testing/playMoves';
 import { readCaption } from '../../features/caption/readCaption';
-import { goToLessonScene, retryScene } from '../../features/lesson/control/lessonController';
+import {
+  goToLessonScene,
+  restartLesson,
+  retryScene,
+} from '../../features/lesson/control/lessonController';
 import { previewLesson } from '../../features/lesson/control/openLessonInstance';
+import { isSceneSolved } from '../../features/lesson/control/saveProgress';
 import { answerQuestion } from '../../features/lesson/control/sceneAnswers';
 import {
   getLessonTaskState,
@@ -70,6 +75,24 @@ it('only shows the win of a level without a bug, which stays solved after Retry'
   retryScene(tab.app);
   await settle();
   expect(getLesson(await tab.load())).toMatchObject({ phase: 'stands', tried: { 0: true } });
+});
+
+it('keeps a level solved when the puzzles are finished and reopened, or start over', async () => {
+  let tab = await openLevel(FORGETFUL);
+  const listSolved = () => [...Array(9).keys()].filter((at) => isSceneSolved(getLesson(tab), at));
+  await play(tab, `${OPENING}, ${ENDING}`);
+  goToLessonScene(tab.app, 10);
+  await settle();
+  tab = await tab.load('#learn');
+  await tab.goTo('#learn=course/be-the-network');
+  expect([getLesson(tab).at, listSolved()]).toEqual([0, [5]]);
+  await play(tab, 'timeout n1, deliver n1>n2, deliver n2>n1');
+  goToLessonScene(tab.app, 3);
+  await settle();
+  restartLesson(tab.app);
+  await settle();
+  tab = await tab.load();
+  expect([getLesson(tab).at, getLesson(tab).tried, listSolved()]).toEqual([0, {}, [0, 5]]);
 });
 
 it('drops a replay that is still loading when the learner retries', async () => {

@@ -10,7 +10,7 @@ import { finishTest, setTestAnswer } from '../../features/lesson/control/testAns
 import { togglePresentationMode } from '../../features/present/PresentationToolbar';
 import { hasWorkAtRisk } from '../../lib/unsavedWork';
 import { units } from '../../state/catalog/syllabus.precomputed';
-import { findOpenScene, topics } from '../../state/catalog/syllabusProgress';
+import { findActivityToContinue, findOpenScene } from '../../state/catalog/syllabusProgress';
 import {
   decodeProgressLink,
   encodeProgressLink,
@@ -25,10 +25,17 @@ import {
 import { latestTestStore } from '../../state/review/latestTest';
 import { drawTestQuestions, getReviewId, listMissedQuestions } from '../../state/review/reviewPlan';
 import { getScore, listActivities } from '../../state/review/scores';
-import { isCompleted, markCompleted } from '../../state/stores/completedActivities';
+import {
+  allAchievements,
+  allActivities,
+  isCompleted,
+  markCompleted,
+} from '../../state/stores/achievements';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { markAsLatest } from '../../state/stores/latestActivity';
 import { saveLessonProgress } from '../../state/stores/lessonProgress';
 import { getLessonStore } from '../../state/stores/lessonStore';
+import { practiceStore } from '../../state/stores/practiceStore';
 import { isPresenting } from '../../state/stores/presentationStore';
 import type { Tab } from '../testing/appInFakeBrowser';
 import { installFakeSite, openTab, settle, stored } from '../testing/appInFakeBrowser';
@@ -334,7 +341,22 @@ describe('the progress link', () => {
       { id: 'bully', at: 10, of: 16, tried: { 9: false } },
     ]);
     expect(isCompleted({ kind: 'lesson', id: 'ring' })).toBe(true);
-    expect(isCompleted({ kind: 'assignment', id: 'ring' })).toBe(false);
+    expect(isCompleted({ kind: 'assignment', id: 'ring' })).toBe(true);
+  });
+
+  it('lets the other device continue the latest practice set', async () => {
+    await openTab('#learn');
+    const set = { id: 'bully 17', at: 1, of: 3, tried: { 0: true } };
+    practiceStore.save([set]);
+    markAsLatest({ kind: 'practice', id: 'bully' });
+    const link = encodeProgressLink();
+    switchToFreshBrowser();
+    mergeProgress(decodeProgressLink(link)!);
+    expect(findActivityToContinue()).toMatchObject({ kind: 'practice', id: 'bully' });
+    expect(getActive(await openTab('#practice=bully&instance=17'))).toMatchObject({
+      at: 1,
+      tried: set.tried,
+    });
   });
 
   it('clears a miss from a device whose clock is ahead', async () => {
@@ -360,9 +382,13 @@ describe('the progress link', () => {
     await openTab('#learn');
     const toResult = (at: number) => [at % 3 > 0, 1.8e9 + ((at * at * 7919) % 3e6)] as const;
     saveResults(new Map(questions.map(({ key }, at) => [key, toResult(at)])));
-    for (const activity of topics.flatMap((topic) => topic.activities)) markCompleted(activity);
+    for (const one of allAchievements) markCompleted(one);
+    for (const { kind, id, steps } of allActivities)
+      if (kind === 'lesson') saveLessonProgress({ id, at: steps, of: steps });
+    markAsLatest({ kind: 'lesson', id: 'raft' });
     const link = encodeProgressLink();
     expect(link.length).toBeLessThan(2850);
     expect(decodeProgressLink(link)?.results).toEqual(readResults());
+    expect(decodeProgressLink(link)?.completed).toEqual(allAchievements);
   });
 });

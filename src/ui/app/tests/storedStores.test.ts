@@ -23,7 +23,7 @@ import { replacedRunStore } from '../../state/stores/replacedRunStore';
 import { practiceStore } from '../../state/stores/practiceStore';
 import { resultsStore } from '../../state/review/questionResults';
 import { ownHomeworkStore } from '../../state/stores/ownHomework';
-import { getCompletionStore } from '../../state/stores/completedActivities';
+import { completedFlags, passedFlags } from '../../state/stores/achievements';
 
 const browser = installFakeBrowser();
 
@@ -112,8 +112,8 @@ const EXAMPLES: Record<string, ReturnType<typeof example>> = {
   keptScenes: example(keptScenesStore, ['a'], ['b']),
   gradedVersions: example(gradedVersionsStore, [VERSION], [{ ...VERSION, title: 'B' }]),
   unsharedScenes: example(unsharedScenesStore, ['a'], ['b']),
-  completed: example(getCompletionStore({ kind: 'lesson', id: 'raft' }), true, true),
-  passed: example(getCompletionStore({ kind: 'assignment', id: 'bully' }), true, true),
+  completed: example(completedFlags.at('lesson.raft'), true, true),
+  passed: example(passedFlags.at('bully'), true, true),
 };
 
 describe.each(Object.entries(EXAMPLES))('%s', (_, { store, first, second }) => {

@@ -19,6 +19,8 @@ export interface Activity extends Material {
   readonly steps: number;
   /** Set for a lesson whose scenes are all puzzles. */
   readonly hasOnlyPuzzles?: true;
+  /** The title and the scene index of each puzzle that has a task. Only lessons have any. */
+  readonly levels?: readonly { readonly title: string; readonly at: number }[];
   /** The `questionId` and the scene index of each question. Only lessons and practice have any. */
   readonly questions: readonly { readonly id: string; readonly at: number }[];
 }
@@ -72,7 +74,11 @@ function toLessonActivity({ id, title, about, scenes }: LessonCatalogEntry): Act
   const minutes = roundUp(words / WORDS_PER_MINUTE + playing);
   const questions = listQuestions(scenes);
   const puzzles = scenes.every(isPuzzle) && ({ hasOnlyPuzzles: true } as const);
-  return { kind: 'lesson', id, title, about, minutes, steps: scenes.length, questions, ...puzzles };
+  const levels = scenes.flatMap((one, at) =>
+    one.task && isPuzzle(one) ? { title: one.title, at } : [],
+  );
+  const steps = scenes.length;
+  return { kind: 'lesson', id, title, about, minutes, steps, questions, levels, ...puzzles };
 }
 
 /** Returns the item that the topic names. An algorithm's lesson also gets its items that no topic names. */

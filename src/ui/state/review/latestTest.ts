@@ -1,5 +1,7 @@
 /** The latest mixed test that has an answer. Its answers reach the scores only with its results. */
+import i18next from 'i18next';
 import * as z from 'zod/mini';
+import type { Choose } from '../../lib/backupRule';
 import { createStoredStore } from '../../lib/storedStore';
 import type { FirstAnswerCorrectness, SceneResponses } from '../stores/lessonProgress';
 import { isCount, isSceneResponses } from '../stores/lessonProgress';
@@ -26,11 +28,44 @@ const schema = z.object({
   responses: z.custom<SceneResponses>(isSceneResponses),
 });
 
+const describeTest = ({ plan, responses }: SavedReview): string =>
+  i18next.t(`restore.test.${plan.stage}`, {
+    answered: Object.keys(responses).length,
+    all: plan.keys.length,
+  });
+
+/** Only one test is stored, so the user chooses between two different ones. */
+function combineTests(own: SavedReview, offered: SavedReview, choose: Choose): SavedReview {
+  if (own.plan.seed !== offered.plan.seed) {
+    const side = choose({
+      label: i18next.t('restore.test.label'),
+      own: describeTest(own),
+      offered: describeTest(offered),
+      suggested: getUnfinishedTest(offered) && !getUnfinishedTest(own) ? 'offered' : 'own',
+    });
+    return { own, offered }[side];
+  }
+  return (
+    [own, offered].find(({ plan }) => plan.stage === 'results') ?? {
+      ...own,
+      at: Math.max(own.at, offered.at),
+      tried: { ...offered.tried, ...own.tried },
+      responses: { ...offered.responses, ...own.responses },
+    }
+  );
+}
+
 export const latestTestStore = createStoredStore<SavedReview | null>({
   key: 'test',
   lifetime: 'browser',
   initial: null,
   parse: (stored) => schema.parse(stored),
+  backup: {
+    kind: 'progress',
+    combine: (own, offered, choose) => ({
+      value: own && offered ? combineTests(own, offered, choose) : (own ?? offered),
+    }),
+  },
 });
 
 export const getUnfinishedTest = (test: SavedReview | null): SavedReview | null =>

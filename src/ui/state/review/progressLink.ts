@@ -1,31 +1,44 @@
-/** The link that carries results and lesson positions to another device: `#learn&progress=DATA.CHECKSUM`. */
+/** The link that carries results, achievements and places to another device: `#learn&progress=DATA.CHECKSUM`. */
 import { hashText } from '../../../lib/rollingHash';
 import { decodeEscapes } from '../../../scenario/links/repairLink';
+import type { Material } from '../../../scenario/links/shortLinks';
 import type { ShareLinkKind } from '../../../scenario/links/urlFragmentCodec';
 import {
   compressToUrlFragment,
   decodeJsonFragment,
 } from '../../../scenario/links/urlFragmentCodec';
 import type { Activity } from '../catalog/syllabus.precomputed';
-import { topics } from '../catalog/syllabusProgress';
-import { isCompleted, markCompleted } from '../stores/completedActivities';
-import type { LessonProgress } from '../stores/lessonProgress';
+import type { Achievement } from '../stores/achievements';
 import {
-  lessonProgressStore,
-  parseLessonProgress,
-  saveLessonProgress,
-} from '../stores/lessonProgress';
+  allAchievements,
+  allActivities,
+  isAchievedIn,
+  isCompleted,
+  markCompleted,
+  recordAchievements,
+} from '../stores/achievements';
+import { markAsLatest, readLatestActivity } from '../stores/latestActivity';
+import type { LessonProgress } from '../stores/lessonProgress';
+import { combinePlaces, lessonProgressStore, parseLessonProgress } from '../stores/lessonProgress';
+import { practiceStore } from '../stores/practiceStore';
 import type { QuestionResult, Results } from './questionResults';
 import { questions, readResults, saveResults, selectNewerResults } from './questionResults';
 
 const LINK: ShareLinkKind = { prefix: '#learn&progress=', of: 'progress' };
 
+/** Conclave 0.6 wrote version 1, in which `completed` is an array and the optional keys are missing. */
 interface Content {
-  readonly v: 1;
+  readonly v: 1 | 2;
   /** Oldest first. The hash is that of the question's key, and the seconds are since the previous result. */
   readonly results: readonly (readonly [hash: string, correct: 0 | 1, seconds: number])[];
-  readonly completed: readonly string[];
+  /** The hashes of the achievements other than `finished`, without separators. */
+  readonly completed: string | readonly unknown[];
+  /** Only unfinished lessons. */
   readonly places: readonly unknown[];
+  /** The hashes of the lessons whose place is their end. */
+  readonly finished?: unknown;
+  readonly practice?: unknown;
+  readonly latest?: unknown;
 }
 
 const isResultRow = (row: unknown): boolean =>
@@ -34,43 +47,58 @@ const isResultRow = (row: unknown): boolean =>
 function isContent(value: unknown): value is Content {
   const { v, results, completed, places } = (value ?? {}) as Readonly<Record<string, unknown>>;
   const hasResults = Array.isArray(results) && results.every(isResultRow);
-  return v === 1 && hasResults && Array.isArray(completed) && Array.isArray(places);
+  const hasCompleted =
+    v === 1 ? Array.isArray(completed) : v === 2 && typeof completed === 'string';
+  return hasResults && hasCompleted && Array.isArray(places);
 }
 
 export interface Progress {
   readonly results: Results;
-  readonly completed: readonly Activity[];
-  /** Only unfinished lessons. */
+  readonly completed: readonly Achievement[];
   readonly places: readonly LessonProgress[];
+  /** The latest practice set, if it has unanswered questions. */
+  readonly practice: readonly LessonProgress[];
+  readonly latest: Material | undefined;
 }
-
-/** A lab stays with its code. */
-const activities = topics
-  .flatMap((topic) => topic.activities)
-  .filter(({ kind }) => kind !== 'assignment');
 
 const formatChecksum = (text: string): string => hashText(text).toString(36);
 const formatHash = (text: string): string => formatChecksum(text).slice(-5);
-const hashActivity = ({ kind, id }: Activity): string => formatHash(`${kind} ${id}`);
+const splitHashes = (hashes: unknown): readonly unknown[] =>
+  Array.isArray(hashes) ? hashes : (typeof hashes === 'string' && hashes.match(/.{5}/g)) || [];
+const hashAchievement = ({ kind, id }: Achievement): string => formatHash(`${kind} ${id}`);
 
-const isOpenLesson = ({ id, at, of }: LessonProgress): boolean =>
-  at > 0 && at < of && topics.some(({ lesson }) => lesson.id === id && lesson.steps === of);
+const isStartedLesson = ({ id, at, of }: LessonProgress): boolean =>
+  at > 0 && allActivities.some((one) => one.kind === 'lesson' && one.id === id && one.steps === of);
+
+const isOpenPractice = ({ id, of, tried = {} }: LessonProgress): boolean =>
+  Object.keys(tried).length < of &&
+  allActivities.some((one) => one.kind === 'practice' && id.startsWith(`${one.id} `));
 
 /** Hashes and time differences keep the progress of the whole course within a QR code. */
 export function encodeProgressLink(): string {
   const results = [...readResults()].toSorted(([, a], [, b]) => a[1] - b[1]);
+  const latest = readLatestActivity();
+  const places = lessonProgressStore.read().places.filter(isStartedLesson);
+  const finished = places
+    .filter(({ at, of }) => at === of)
+    .map(({ id, at, of }) => ({ id, at, of }));
+  const completed = allAchievements.filter(
+    (one) => isCompleted(one) && !isAchievedIn(finished, one),
+  );
   const content: Content = {
-    v: 1,
+    v: 2,
     results: results.map(([key, [isCorrect, time]], at) => [
       formatHash(key),
       isCorrect ? 1 : 0,
       time - (results[at - 1]?.[1][1] ?? 0),
     ]),
-    completed: activities.filter(isCompleted).map(hashActivity),
-    places: lessonProgressStore
-      .getState()
-      .places.filter(isOpenLesson)
+    completed: completed.map(hashAchievement).join(''),
+    places: places
+      .filter(({ at, of }) => at < of)
       .map(({ id, at, of, tried }) => ({ id, at, of, tried })),
+    finished: finished.map(({ id }) => hashAchievement({ kind: 'lesson', id })).join(''),
+    practice: practiceStore.read().slice(-1).filter(isOpenPractice),
+    latest: latest && hashAchievement(latest),
   };
   const fragment = compressToUrlFragment(LINK, JSON.stringify(content));
   // Deflate has no checksum, so a changed character could otherwise change a result.
@@ -94,31 +122,48 @@ export function decodeProgressLink(link: string): Progress | null {
     const key = keys.get(hash);
     if (key !== undefined) results.set(key, [correct === 1, time]);
   }
+  const findActivity = (hash: unknown): Activity | undefined =>
+    allActivities.find((one) => hashAchievement(one) === hash);
+  const completed = splitHashes(content.completed);
+  const finished = splitHashes(content.finished)
+    .flatMap((hash) => findActivity(hash) ?? [])
+    .map(({ id, steps }) => ({ id, at: steps, of: steps }));
+  const places = [...finished, ...parseLessonProgress(JSON.stringify(content.places))].filter(
+    isStartedLesson,
+  );
   return {
     results,
-    completed: activities.filter((one) => content.completed.includes(hashActivity(one))),
-    places: parseLessonProgress(JSON.stringify(content.places)).filter(isOpenLesson),
+    completed: allAchievements.filter(
+      (one) => completed.includes(hashAchievement(one)) || isAchievedIn(places, one),
+    ),
+    places,
+    practice: parseLessonProgress(JSON.stringify(content.practice ?? [])).filter(isOpenPractice),
+    latest: findActivity(content.latest),
   };
 }
 
-const findOwnPlace = (id: string): LessonProgress | undefined =>
-  lessonProgressStore.getState().places.find((one) => one.id === id);
-
-/** Returns what merging would add: newer results, other completed activities, and later positions. */
-export function selectNewProgress({ results, completed, places }: Progress): Progress {
+/** Counts what merging would add. */
+export function countNewProgress(offered: Progress): Readonly<Record<string, number>> {
+  const added = offered.completed.filter((one) => !isCompleted(one));
+  const levels = added.filter(({ kind }) => kind === 'level').length;
+  const selectLater = (own: readonly LessonProgress[], places: readonly LessonProgress[]) =>
+    places.filter(({ id, at }) => at > (own.find((one) => one.id === id)?.at ?? -1));
+  const places = selectLater(lessonProgressStore.read().places, offered.places);
   return {
-    results: selectNewerResults(results, readResults()),
-    completed: completed.filter((one) => !isCompleted(one)),
-    places: places.filter(({ id, at }) => at > (findOwnPlace(id)?.at ?? 0)),
+    results: selectNewerResults(offered.results, readResults()).size,
+    completed: added.length - levels,
+    levels,
+    places: places.filter(({ at, of }) => at < of).length,
+    practice: selectLater(practiceStore.read(), offered.practice).length,
   };
 }
 
-export function mergeProgress(offered: Progress): void {
-  const { results, completed, places } = selectNewProgress(offered);
+/** Applies the rules that a restore takes from the stores' declarations. */
+export function mergeProgress({ results, completed, places, practice, latest }: Progress): void {
   saveResults(results);
-  for (const activity of completed) markCompleted(activity);
-  for (const { id, at, of, tried } of places) {
-    const own = findOwnPlace(id);
-    saveLessonProgress({ ...own, id, at, of, tried: { ...tried, ...own?.tried } });
-  }
+  for (const one of completed) markCompleted(one);
+  recordAchievements(places);
+  lessonProgressStore.save({ places: combinePlaces(lessonProgressStore.read().places, places) });
+  practiceStore.save(combinePlaces(practiceStore.read(), practice));
+  if (latest !== undefined && readLatestActivity() === null) markAsLatest(latest);
 }

@@ -1,7 +1,6 @@
 /** Stores one result for each built-in lesson or practice question: the first try of its latest attempt. */
 import type { Material } from '../../../scenario/links/shortLinks';
 import { createStoredStore } from '../../lib/storedStore';
-import { readUnsavedWork } from '../../lib/unsavedWork';
 import type { Activity } from '../catalog/syllabus.precomputed';
 import { topics } from '../catalog/syllabusProgress';
 import { lessonProgressStore } from '../stores/lessonProgress';
@@ -56,9 +55,13 @@ function readEarlierResults(): Results {
   return results;
 }
 
+/** Of two results with the same time, the miss counts, so that the order of merging does not matter. */
+const isNewer = ([isCorrect, time]: QuestionResult, known: QuestionResult | undefined): boolean =>
+  known === undefined || time > known[1] || (time === known[1] && known[0] && !isCorrect);
+
 /** Returns those of `offered` that are newer than the known result of their question. */
 export const selectNewerResults = (offered: Results, known: Results): Results =>
-  new Map([...offered].filter(([key, [, time]]) => time > (known.get(key)?.[1] ?? -1)));
+  new Map([...offered].filter(([key, result]) => isNewer(result, known.get(key))));
 
 const mergeResults = (known: Results, offered: Results): Results =>
   new Map([...known, ...selectNewerResults(offered, known)]);
@@ -72,6 +75,7 @@ export const resultsStore = createStoredStore<Results>({
   parse: (stored) => new Map(Object.entries(stored as object).filter(([, one]) => isResult(one))),
   merge: mergeResults,
   isOnlyCopy: true,
+  backup: { kind: 'progress' },
 });
 
 export const readResults = (): Results => mergeResults(resultsStore.read(), readEarlierResults());
@@ -79,7 +83,7 @@ export const readResults = (): Results => mergeResults(resultsStore.read(), read
 /** Adds the results that are newer. It also stores those of version 0.4, which a new attempt would overwrite. */
 export function saveResults(offered: Results = new Map()): void {
   const added = selectNewerResults(mergeResults(readResults(), offered), resultsStore.read());
-  if (added.size > 0 || readUnsavedWork('results') !== null) resultsStore.save(added);
+  if (added.size > 0 || resultsStore.isHeld()) resultsStore.save(added);
 }
 
 export function recordResult(key: string, isCorrect: boolean): void {

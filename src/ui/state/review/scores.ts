@@ -1,7 +1,7 @@
 /** Sums up the results of the questions for an activity or a unit. */
 import type { Activity, Unit } from '../catalog/syllabus.precomputed';
 import { findOpenScene } from '../catalog/syllabusProgress';
-import { isCompleted } from '../stores/completedActivities';
+import { isCompleted, listLevels } from '../stores/achievements';
 import type { Question, Results } from './questionResults';
 import { listQuestions } from './questionResults';
 
@@ -33,5 +33,5 @@ export function getScore(activities: readonly Activity[], results: Results): Sco
 
 export const isActivityStarted = (activity: Activity, results: Results): boolean =>
   getScore([activity], results).answered > 0 ||
-  isCompleted(activity) ||
+  [activity, ...listLevels(activity.id)].some(isCompleted) ||
   (findOpenScene(activity) ?? 0) > 0;

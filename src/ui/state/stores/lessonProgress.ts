@@ -1,10 +1,9 @@
 /**
- * Stores the user's progress in each lesson on this device, most recent last. If storage is full or
- * blocked, progress lasts only until the tab closes.
+ * Stores the user's place in each lesson, with the answers of that attempt, most recent last.
+ * Starting over resets a place. What outlasts that is in `achievements.ts`.
  */
 import type { QuestionResponse } from '../../../lessons/types';
 import { movedScenes } from './movedScenes.precomputed';
-import { requestPersistentStorage } from '../../lib/browserStorage';
 import { createStoredStore } from '../../lib/storedStore';
 
 /** Whether the first answer to each question was correct, keyed by scene index. */
@@ -43,6 +42,28 @@ export const addPlaces = (
 ): readonly LessonProgress[] =>
   [...known.filter(({ id }) => !changed.some((one) => one.id === id)), ...changed].slice(-limit);
 
+function combinePlace(own: LessonProgress, offered: LessonProgress): LessonProgress {
+  const later = offered.at > own.at ? offered : own;
+  // The answers to another variant or edition belong to other scenes.
+  if (own.of !== offered.of || own.key !== offered.key) return later;
+  const responses = own.responses ?? offered.responses;
+  return {
+    ...own,
+    at: later.at,
+    tried: { ...offered.tried, ...own.tried },
+    ...(responses && { responses: { ...offered.responses, ...responses } }),
+  };
+}
+
+/** Adds the places of a progress link or a backup. In each lesson, the later place and this browser's answers stay. */
+export const combinePlaces = (
+  own: readonly LessonProgress[],
+  offered: readonly LessonProgress[],
+): readonly LessonProgress[] => [
+  ...offered.filter(({ id }) => !own.some((one) => one.id === id)),
+  ...own.map((place) => offered.filter(({ id }) => id === place.id).reduce(combinePlace, place)),
+];
+
 export const lessonProgressStore = createStoredStore<{
   readonly places: readonly LessonProgress[];
 }>({
@@ -52,6 +73,10 @@ export const lessonProgressStore = createStoredStore<{
   format: { parse: String, stringify: ({ places }) => JSON.stringify(places) },
   parse: (text) => ({ places: parseLessonProgress(text as string) }),
   merge: (known, changed) => ({ places: addPlaces(known.places, changed.places, MAX_LESSONS) }),
+  backup: {
+    kind: 'progress',
+    combine: (own, offered) => ({ value: { places: combinePlaces(own.places, offered.places) } }),
+  },
 });
 
 /**
@@ -147,8 +172,9 @@ export function saveLessonProgress(progress: LessonProgress): void {
   const isRestarted = Object.keys(ownAnswers.get(id) ?? stored).some((scene) => !(scene in own));
   const tried = isRestarted ? own : { ...own, ...stored };
   ownAnswers.set(id, own);
-  if (Object.keys(own).length > 0) requestPersistentStorage();
-  lessonProgressStore.save({ places: [{ ...progress, tried }] });
+  // Only a built-in lesson has its answers in the scores too.
+  const isOnlyCopy = !isBuiltInLesson(id) && Object.keys(own).length > 0;
+  lessonProgressStore.save({ places: [{ ...progress, tried }] }, isOnlyCopy);
 }
 
 export const isBuiltInLesson = (id: string): boolean => !id.startsWith('file ');

@@ -120,7 +120,7 @@ export async function restoreScene(app: App, left: ActiveLesson, place: Playhead
     lesson.setState({ active: { ...active, phase: didOpen ? left.phase : 'failed' } });
 }
 
-/** Restarts the lesson from its first scene and clears all answers. */
+/** Restarts the lesson from its first scene and clears all answers. Achievements stay. */
 export function restartLesson(app: App): void {
   const { active } = getLessonStore(app).getState();
   if (active === null) return;

@@ -5,7 +5,7 @@ import type { Lecture } from '../../../../lessons/lectureSections';
 import { getLectureProgressId, loadLectureScenes } from '../../../../lessons/lectures';
 import type { Result } from '../../../../scenario/types';
 import { findSceneNumber, getRouteUrl } from '../../../lib/route';
-import { isCompleted, markCompleted } from '../../../state/stores/completedActivities';
+import { isCompleted } from '../../../state/stores/achievements';
 import type { LoadError } from '../../../state/stores/globalUiStore';
 import type { App } from '../../../state/context/appContext';
 import { showDocumentWarnings } from '../../../state/persistence/runOpenedNotices';
@@ -81,8 +81,6 @@ export async function loadCatalogLesson(
     ? loadAtSavedPosition(app, loaded, id)
     : loadForLearner(app, loaded, { id, at }));
   return () => {
-    // Starting a lesson again replaces its progress.
-    if (isCompleted({ kind: 'lesson', id })) markCompleted({ kind: 'lesson', id });
     setLessonLocation(loaded, { url });
     commit();
   };

@@ -1,6 +1,11 @@
-/** Stores the place and the answers of the open lesson. */
+/** Stores the place, the answers and the achievements of the open lesson. */
 import { listQuestions, recordResult, saveResults } from '../../../state/review/questionResults';
-import { markCompleted } from '../../../state/stores/completedActivities';
+import {
+  isCompleted,
+  listLevels,
+  markCompleted,
+  recordAchievements,
+} from '../../../state/stores/achievements';
 import { markAsLatest } from '../../../state/stores/latestActivity';
 import { isBuiltInLesson, saveLessonProgress } from '../../../state/stores/lessonProgress';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
@@ -36,6 +41,11 @@ export function saveProgress(
   }
   if (instance?.purpose === 'practice' || instance?.key === null) return;
   const key = instance?.purpose === 'lesson' ? { key: instance.key } : {};
-  if (at >= loaded.scenes.length && isBuiltInLesson(id)) markCompleted({ kind: 'lesson', id });
-  saveLessonProgress({ id, at, of: loaded.scenes.length, tried, responses, ...key });
+  const place = { id, at, of: loaded.scenes.length, tried, responses, ...key };
+  recordAchievements([place]);
+  saveLessonProgress(place);
 }
+
+/** True if scene `at` was answered correctly or its puzzle solved. A built-in level stays solved when its lesson starts over. */
+export const isSceneSolved = ({ id, tried }: OpenedLesson, at: number): boolean =>
+  tried[at] === true || listLevels(id).some((level) => level.at === at && isCompleted(level));

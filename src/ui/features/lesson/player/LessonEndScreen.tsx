@@ -2,8 +2,10 @@
 import { ArrowLeft, Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import { isPuzzle } from '../../../../lessons/taskActionKinds';
 import { useCurrentPage } from '../../../state/context/currentMode';
+import { achievementRevisionStore } from '../../../state/stores/achievements';
 import { isBuiltInLesson } from '../../../state/stores/lessonProgress';
 import { openGradingPage } from '../../../state/actions/openGradingPage';
 import { isScormPackage } from '../../../lib/detectHosting';
@@ -15,6 +17,7 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { StepProgress } from '../../../components/StepProgress';
 import { EarlierRules } from './RulesCard';
 import { LessonText } from './LessonText';
+import { isSceneSolved } from '../control/saveProgress';
 import { exitLesson } from '../control/lessonMode';
 import { story } from '../../../state/catalog/syllabus.precomputed';
 import { listNextActivities } from '../../../state/catalog/syllabusProgress';
@@ -94,8 +97,10 @@ function Recap({
   const puzzles = scenes.flatMap((one, at) =>
     one.task && isPuzzle(one) ? [{ name: one.title, at }] : [],
   );
-  const countRight = (list: typeof asked): number => list.filter(({ at }) => tried[at]).length;
-  const missed = [...puzzles, ...asked].filter(({ at }) => !tried[at]).sort((a, b) => a.at - b.at);
+  useStore(achievementRevisionStore);
+  const isRight = ({ at }: { readonly at: number }): boolean => isSceneSolved(activeLesson, at);
+  const countRight = (list: typeof asked): number => list.filter(isRight).length;
+  const missed = [...puzzles, ...asked].filter((one) => !isRight(one)).sort((a, b) => a.at - b.at);
   const context = scenes.every(isPuzzle) ? 'level' : undefined;
   const skipped = asked.filter(({ at }) => !(at in tried)).length;
   return (
@@ -105,7 +110,7 @@ function Recap({
           <p className="lesson__ask">
             {t('puzzle.score', { solved: countRight(puzzles), all: puzzles.length })}
           </p>
-          <StepProgress steps={puzzles.map(({ at }) => (tried[at] ? 'passed' : 'ahead'))} />
+          <StepProgress steps={puzzles.map((one) => (isRight(one) ? 'passed' : 'ahead'))} />
         </div>
       )}
       {asked.length > 0 && (

@@ -2,7 +2,7 @@
 import { ChevronDown, CircleQuestionMark, X } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import type { LessonScene } from '../../../../lessons';
+import { useStore } from 'zustand';
 import { isPuzzle } from '../../../../lessons/taskActionKinds';
 import { Button } from '../../../components/Button';
 import { DropdownButton } from '../../../components/Menu';
@@ -11,11 +11,13 @@ import { StepProgress } from '../../../components/StepProgress';
 import { isScormPackage } from '../../../lib/detectHosting';
 import { usePageSize } from '../../../lib/usePageSize';
 import { useApp } from '../../../state/context/appContext';
+import { achievementRevisionStore } from '../../../state/stores/achievements';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { MenuButton } from '../../menus/MenuButton';
 import { goToLessonScene } from '../control/lessonController';
 import { exitLesson } from '../control/lessonMode';
 import { getSectionTitleAt, listSections } from '../control/lessonSections';
+import { isSceneSolved } from '../control/saveProgress';
 import { isHomework } from '../control/sceneDisplayRules';
 import { SceneChoices } from './SceneChoices';
 
@@ -30,18 +32,24 @@ interface Props {
   readonly children: ReactNode;
 }
 
-/** A puzzle is done once it is solved, wherever the learner is. Homework has its own overview. */
-function getStepState(active: ActiveLesson, index: number): StepState {
+/** Homework has its own overview. */
+function isScoredPuzzle(active: ActiveLesson, index: number): boolean {
   const scene = active.loaded.lesson.scenes[index]!;
+  return scene.task !== undefined && isPuzzle(scene) && !isHomework(active);
+}
+
+/** A puzzle is done once it is solved, wherever the learner is. */
+function getStepState(active: ActiveLesson, index: number): StepState {
   if (index === active.at) return 'current';
-  const isScored = scene.task !== undefined && isPuzzle(scene) && !isHomework(active);
-  return (isScored ? active.tried[index] : index < active.at) ? 'done' : 'ahead';
+  const isDone = isScoredPuzzle(active, index) ? isSceneSolved(active, index) : index < active.at;
+  return isDone ? 'done' : 'ahead';
 }
 
 export function LessonHeader({ activeLesson, endTitle, children }: Props): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
   const { loaded, at, isNarrated } = activeLesson;
+  useStore(achievementRevisionStore);
   // On a phone, this header replaces the top bar.
   const hasHelp = usePageSize().width === 'phone';
   const { scenes, title } = loaded.lesson;
@@ -68,7 +76,7 @@ export function LessonHeader({ activeLesson, endTitle, children }: Props): React
             </div>
           ))}
         </div>
-        {at < scenes.length && <SceneListButton scenes={scenes} at={at} />}
+        {at < scenes.length && <SceneListButton activeLesson={activeLesson} />}
         {!isScormPackage && (
           <div className="lesson__buttons">
             {hasHelp && (
@@ -95,15 +103,12 @@ export function LessonHeader({ activeLesson, endTitle, children }: Props): React
   );
 }
 
-interface SceneListProps {
-  readonly scenes: readonly LessonScene[];
-  readonly at: number;
-}
-
 /** The scene counter, which opens the list of scenes. */
-function SceneListButton({ scenes, at }: SceneListProps): ReactNode {
+function SceneListButton({ activeLesson }: Pick<Props, 'activeLesson'>): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
+  const { at, loaded } = activeLesson;
+  const { scenes } = loaded.lesson;
   const context = scenes.every(isPuzzle) ? 'level' : undefined;
   const place = t('lesson.place', { at: at + 1, of: scenes.length, context });
   return (
@@ -112,7 +117,14 @@ function SceneListButton({ scenes, at }: SceneListProps): ReactNode {
       label={t('lesson.scenes', { context })}
       aria-label={t('lesson.sceneList', { place, context })}
       items={
-        <SceneChoices scenes={scenes} at={at} onSelect={(index) => goToLessonScene(app, index)} />
+        <SceneChoices
+          scenes={scenes}
+          at={at}
+          isSolved={(index) =>
+            isScoredPuzzle(activeLesson, index) && isSceneSolved(activeLesson, index)
+          }
+          onSelect={(index) => goToLessonScene(app, index)}
+        />
       }
     >
       {place}

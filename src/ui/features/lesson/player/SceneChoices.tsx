@@ -8,10 +8,11 @@ import { listSections } from '../control/lessonSections';
 interface Props {
   readonly scenes: readonly LessonScene[];
   readonly at: number;
+  readonly isSolved?: (at: number) => boolean;
   readonly onSelect: (at: number) => void;
 }
 
-export function SceneChoices({ scenes, at, onSelect }: Props): ReactNode {
+export function SceneChoices({ scenes, at, isSolved, onSelect }: Props): ReactNode {
   const { t } = useTranslation();
   return listSections(scenes).map(({ title, indexes }) => (
     <MenuChoices
@@ -20,6 +21,7 @@ export function SceneChoices({ scenes, at, onSelect }: Props): ReactNode {
       choices={indexes.map((index) => ({
         id: String(index),
         label: `${index + 1}. ${scenes[index]!.title}`,
+        ...(isSolved?.(index) && { description: t('puzzle.isSolved') }),
       }))}
       selected={String(at)}
       opensAtSelected

@@ -18,7 +18,6 @@ import { CrownIcon } from '../../../components/CrownIcon';
 import { PageLink } from '../../../components/PageLink';
 import { listStepStates, StepProgress } from '../../../components/StepProgress';
 import { hasTemporaryStorage } from '../../../lib/detectHosting';
-import { isWorkAtRisk } from '../../../lib/unsavedWork';
 import { useDocumentTitle } from '../../../lib/useDocumentTitle';
 import type { Activity } from '../../../state/catalog/syllabus.precomputed';
 import { story, units } from '../../../state/catalog/syllabus.precomputed';
@@ -30,10 +29,11 @@ import {
 import { useApp } from '../../../state/context/appContext';
 import { getUnfinishedTest, latestTestStore } from '../../../state/review/latestTest';
 import type { Results } from '../../../state/review/questionResults';
+import { resultsStore } from '../../../state/review/questionResults';
 import { listMissedQuestions } from '../../../state/review/reviewPlan';
 import type { DialogId } from '../../../state/stores/globalUiStore';
 import { pageStore } from '../../../state/stores/globalUiStore';
-import { isCompleted } from '../../../state/stores/completedActivities';
+import { hasAchievementsAtRisk, isCompleted } from '../../../state/stores/achievements';
 import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
 import { ActivityList } from './ActivityList';
 import { IndexHeading } from '../../../features/syllabus/IndexHeading';
@@ -41,7 +41,7 @@ import { MaterialLink } from '../../../features/syllabus/MaterialLink';
 import { useProgressLink } from '../study/useProgressLink';
 import { ReviewCard } from './ReviewCard';
 import { getLatestPracticeRoute } from '../../../features/lesson/control/practiceProgress';
-import { useResults } from './Scores';
+import { describeSolvedLevels, useResults } from './Scores';
 import { UnitList } from './UnitList';
 import './learn.css';
 
@@ -62,7 +62,7 @@ export function LearnPage({ showsPractice }: { readonly showsPractice: boolean }
       activities.some((one) => one.questions.length > 0 && isCompleted(one)),
     );
   const isInLesson = next !== undefined && (findOpenScene(next) ?? 0) > 0;
-  const isAtRisk = hasTemporaryStorage() || isWorkAtRisk('results');
+  const isAtRisk = hasTemporaryStorage() || resultsStore.isAtRisk() || hasAchievementsAtRisk();
   return (
     <div className="learn">
       <div className="learn__side">
@@ -142,6 +142,7 @@ function Tools(): ReactNode {
   const { modes } = useApp();
   const count = topics.flatMap(({ activities }) => activities.filter(isPractice)).length;
   const puzzles = topics.find(({ lesson }) => lesson.hasOnlyPuzzles)!.lesson;
+  const solved = describeSolvedLevels(t, puzzles);
   const renderRow = (Icon: typeof Dices, label: string, hint = ''): ReactNode => (
     <>
       <Icon size={20} aria-hidden />
@@ -168,8 +169,8 @@ function Tools(): ReactNode {
       >
         {renderRow(Dices, t('button.practice'), t('learn.topics', { count }))}
       </PageLink>
-      <MaterialLink to={puzzles} className="button">
-        {renderRow(Puzzle, t('learn.kind.puzzles'), puzzles.title)}
+      <MaterialLink to={puzzles} className="button" aria-description={solved ?? undefined}>
+        {renderRow(Puzzle, t('learn.kind.puzzles'), solved ?? puzzles.title)}
       </MaterialLink>
       {renderDialogRow('exercise', PencilLine, t('learn.solve'), t('learn.solveHint'))}
       {renderDialogRow('summary', Printer, t('learn.summary'), t('learn.summaryHint'))}

@@ -1,4 +1,5 @@
 /** Shows scores: a unit's as a bar, and an activity's with links to its missed questions. */
+import type { TFunction } from 'i18next';
 import type { ReactNode } from 'react';
 import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -11,14 +12,26 @@ import { readResults, resultsStore } from '../../../state/review/questionResults
 import { getReviewId } from '../../../state/review/reviewPlan';
 import type { Score } from '../../../state/review/scores';
 import { getScore } from '../../../state/review/scores';
-import { isCompleted } from '../../../state/stores/completedActivities';
+import {
+  achievementRevisionStore,
+  isCompleted,
+  listLevels,
+} from '../../../state/stores/achievements';
 import { lessonProgressStore } from '../../../state/stores/lessonProgress';
 
 /** Renders again whenever progress changes, in this tab or another. */
 export function useResults(): Results {
   useStore(lessonProgressStore);
   useStore(resultsStore);
+  useStore(achievementRevisionStore);
   return readResults();
+}
+
+/** Returns null until one of the lesson's levels is solved. */
+export function describeSolvedLevels(t: TFunction, { id }: Activity): string | null {
+  const levels = listLevels(id);
+  const solved = levels.filter(isCompleted).length;
+  return solved === 0 ? null : t('learn.solved', { solved, all: levels.length });
 }
 
 function ScoreText({ score }: { readonly score: Score }): ReactNode {
@@ -46,10 +59,11 @@ export function ScoreBar({ score }: { readonly score: Score }): ReactNode {
   );
 }
 
-/** A lesson or practice topic has a score once it is answered or completed. */
+/** A lesson or practice topic has a score once it is answered or completed, or a level is solved. */
 export const hasScore = (activity: Activity, results: Results): boolean =>
-  activity.questions.length > 0 &&
-  (isCompleted(activity) || getScore([activity], results).answered > 0);
+  listLevels(activity.id).some(isCompleted) ||
+  (activity.questions.length > 0 &&
+    (isCompleted(activity) || getScore([activity], results).answered > 0));
 
 interface ActivityScoreProps {
   readonly activity: Activity;
@@ -60,9 +74,11 @@ export function ActivityScore({ activity, results }: ActivityScoreProps): ReactN
   const { t } = useTranslation();
   const { modes } = useApp();
   const score = getScore([activity], results);
-  if (score.answered === 0) return <span className="score">{t('learn.completed')}</span>;
+  const solved = describeSolvedLevels(t, activity);
+  if (score.answered === 0) return <span className="score">{solved ?? t('learn.completed')}</span>;
   return (
     <>
+      {solved !== null && <span className="score">{solved} </span>}
       <ScoreText score={score} />{' '}
       <span className="score__missed">
         {score.missed.length > 0 && `${t('learn.missedList')} `}

@@ -16,7 +16,7 @@ import {
 } from '../../../state/catalog/syllabusProgress';
 import type { Results } from '../../../state/review/questionResults';
 import { getScore, isActivityStarted, listActivities } from '../../../state/review/scores';
-import { isCompleted } from '../../../state/stores/completedActivities';
+import { isCompleted } from '../../../state/stores/achievements';
 import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
 import { ActivityLink, ActivityList } from './ActivityList';
 import { CopyLinkButton } from '../../../features/syllabus/CopyLinkButton';
@@ -193,7 +193,7 @@ function TopicRow({ topic, next, results }: Props & { readonly topic: Topic }): 
               <dt>
                 {one.kind === 'practice' && hasSeveralPractices
                   ? one.title
-                  : t(`learn.kind.${one.kind}`)}
+                  : t(`learn.kind.${getListedKind(one)}`)}
               </dt>
               <dd>
                 <ActivityScore activity={one} results={results} />

@@ -9,10 +9,10 @@ import { LinkReach } from '../../../features/share/LinkReach';
 import { QrCode } from '../../../features/share/QrCodeSection';
 import { useShareUrl } from '../../../lib/shareUrl';
 import {
+  countNewProgress,
   decodeProgressLink,
   encodeProgressLink,
   mergeProgress,
-  selectNewProgress,
 } from '../../../state/review/progressLink';
 import { pageStore } from '../../../state/stores/globalUiStore';
 import { showNotice } from '../../../state/stores/noticeStore';
@@ -41,12 +41,9 @@ const close = (): void => pageStore.setState({ dialog: null });
 export function MergeDialog(): ReactNode {
   const { t } = useTranslation();
   const offered = decodeProgressLink(useStore(progressLinkStore));
-  const added = offered && selectNewProgress(offered);
-  const counts = Object.entries({
-    results: added?.results.size ?? 0,
-    completed: added?.completed.length ?? 0,
-    places: added?.places.length ?? 0,
-  }).filter(([, count]) => count > 0);
+  const counts = Object.entries(offered ? countNewProgress(offered) : {}).filter(
+    ([, count]) => count > 0,
+  );
   if (offered === null || counts.length === 0)
     return (
       <div className="stack">
