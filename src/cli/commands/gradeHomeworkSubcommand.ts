@@ -2,11 +2,8 @@
 import { gradeHomework } from '../../grading/homework/gradeHomework';
 import type { ClassGrades, StudentGrade } from '../../grading/gradeTypes';
 import type { Gradebook } from '../../grading/gradebooks/gradesCsv';
-import {
-  formatGradesCsv,
-  formatGradesCsvFile,
-  listReasons,
-} from '../../grading/gradebooks/gradesCsv';
+import { formatGradesCsv, formatGradesCsvFile } from '../../grading/gradebooks/gradesCsv';
+import { listReasons } from '../../grading/gradebooks/feedback';
 import { EARLY_END_PROBLEM, listEarlyEnds } from '../../lessons/earlyEnds';
 import type { LoadedLesson } from '../../lessons/readLesson';
 import { truncateWithEllipsis } from '../../scenario/validation/validationProblems';
@@ -26,7 +23,7 @@ import { readSubmissionInputs } from '../input/readSubmissionInputs';
 import type { CliIo } from '../stdioAndFileAccess';
 import { formatTable } from '../output/terminalFormatting';
 
-export const HOMEWORK_OPTIONS = ['roster', 'id-column', 'gradebook'];
+export const HOMEWORK_OPTIONS = ['roster', 'id-column', 'gradebook', 'replace'];
 
 const getLabel = ({ id, name }: StudentGrade): string =>
   [...new Set([id, name])].filter(Boolean).join(' ');
@@ -41,7 +38,11 @@ function summarize(grades: ClassGrades, width: number): string[] {
   return formatTable([['Student', 'Points', 'Total', 'Reasons'], ...rows], width);
 }
 
-function listFindings(grades: ClassGrades, gradebook?: Gradebook): string[] {
+function listFindings(
+  grades: ClassGrades,
+  gradebook: Gradebook | undefined,
+  replaces: boolean,
+): string[] {
   const { students, unassigned, warnings } = grades;
   const listWith = (status: StudentGrade['status']): StudentGrade[] =>
     students.filter((student) => student.status === status);
@@ -55,7 +56,7 @@ function listFindings(grades: ClassGrades, gradebook?: Gradebook): string[] {
     ...unassigned.map((problem) => `Skipped: ${problem}`),
     ...(missing.length > 0 ? [`Missing: ${missing.map(getLabel).join('; ')}`] : []),
     ...warnings.map((warning) => `Warning: ${warning}`),
-    ...listGradebookFindings(grades, gradebook),
+    ...listGradebookFindings(grades, gradebook, replaces),
     `Graded: ${listWith('graded').length}, flagged: ${flagged.length}, unreadable: ${listWith('unreadable').length}, missing: ${missing.length}.`,
   ];
 }
@@ -70,7 +71,8 @@ export async function runGradeHomeworkCommand(
   const { given, options, flags } = args;
   const [lessonSource = '', ...sources] = given;
   const { out } = options;
-  const gradebook = parseGradebookOption(options);
+  const gradebook = parseGradebookOption(args);
+  const replaces = flags.has('replace');
   const roster = await loadRoster(options, io);
   const ownFiles = [lessonSource, options['roster'] ?? ''];
   const grading = gradeHomework(lesson, await readSubmissionInputs(sources, ownFiles, io), roster);
@@ -95,18 +97,20 @@ export async function runGradeHomeworkCommand(
   requireUsableGradebook(grades, gradebook);
 
   if (out !== undefined) {
-    const lines = formatGradesCsvFile(grades, gradebook, base).split('\n').slice(0, -1);
+    const lines = formatGradesCsvFile(grades, gradebook, { base, replaces })
+      .split('\n')
+      .slice(0, -1);
     await writeLinesToFile(out, lines, io, { replacesStdout: options['format'] !== 'text' });
   }
   const printCsv = (): void => {
-    if (out === undefined) io.out(formatGradesCsv(grades, gradebook, base));
+    if (out === undefined) io.out(formatGradesCsv(grades, gradebook, { base, replaces }));
   };
   const isCsv = out !== undefined || gradebook !== undefined || flags.has('csv');
   const students = grades.students.map((one) => ({ ...one, link: one.link && base + one.link }));
   printSubcommandOutput(args, io, {
     json: isCsv ? printCsv : { ...grades, students },
     summarize: (width) => summarize(grades, width),
-    findings: listFindings(grades, gradebook),
+    findings: listFindings(grades, gradebook, replaces),
   });
   return EXIT_CODES.fine;
 }

@@ -88,7 +88,7 @@ export async function runGradeAnswersCommand(args: CliArgs, io: CliIo): Promise<
   const base = parseBaseUrl(options['base'], io);
   const lesson = await loadLessonInput(source, io);
   if (lesson.lesson.mode === 'homework') return runGradeHomeworkCommand(lesson, base, args, io);
-  const option = HOMEWORK_OPTIONS.find((name) => options[name] !== undefined);
+  const option = HOMEWORK_OPTIONS.find((name) => options[name] !== undefined || flags.has(name));
   if (option !== undefined || otherFiles.length > 0) {
     const feature = option === undefined ? 'Grading several files' : `--${option}`;
     throw createUsageError(`${feature} needs a lesson with "mode": "homework".`);

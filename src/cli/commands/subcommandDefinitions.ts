@@ -34,6 +34,10 @@ const LESSON: CliParameterSpec = [
   'a lesson file, a library ID, a share link in quotes, or - for stdin',
 ];
 
+const REPLACE: CliParameterSpec = [
+  '--replace',
+  'with moodle-worksheet: also overwrite what was entered in Moodle',
+];
 const ID_COLUMN: CliParameterSpec = [
   '--id-column <name>',
   "the header or number of the roster's ID column (default: detected)",
@@ -405,6 +409,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--roster <file>', 'for a homework: the students, as CSV, a workbook or a list of IDs'],
       ID_COLUMN,
       ['--gradebook <lms>', 'for a homework: write the CSV for moodle-worksheet, moodle or canvas'],
+      REPLACE,
       REPORT_FORMAT_OPTION,
     ],
     examples: [
@@ -508,6 +513,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ['--roster <file>', 'for a folder: the students, as CSV, a workbook or a list of IDs'],
       ID_COLUMN,
       ['--gradebook <lms>', 'for a folder: write the CSV for moodle-worksheet, moodle or canvas'],
+      REPLACE,
       ['--file <name>', 'for a folder: the file to test if a subfolder has several programs'],
       ['--shard <i/n>', 'for a folder: split the submissions into n ranges and grade only range i'],
       JOBS,

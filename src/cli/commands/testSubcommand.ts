@@ -31,7 +31,7 @@ import type { GuardedTestOptions } from '../workers/testUnderWatchdog';
 import { testUnderWatchdog } from '../workers/testUnderWatchdog';
 
 const FORMATS = ['json', 'text', 'gradescope'] as const;
-const FOLDER_OPTIONS = ['out', 'shard', 'file', 'roster', 'id-column', 'gradebook'];
+const FOLDER_OPTIONS = ['out', 'shard', 'file', 'roster', 'id-column', 'gradebook', 'replace'];
 
 async function readStudentFolder(
   path: string,
@@ -85,7 +85,8 @@ export async function runTestCommand(args: CliArgs, io: CliIo): Promise<ExitCode
     ? await readStudentFolder(path, io, { ...grader, wanted: options['file'] })
     : readProgram({ path, content: await readInputBytes(path, MAX_PROGRAM_BYTES + 1, io) });
   const misplaced = FOLDER_OPTIONS.find(
-    (name) => options[name] !== undefined && !(hasFolder && name === 'file'),
+    (name) =>
+      (options[name] !== undefined || args.flags.has(name)) && !(hasFolder && name === 'file'),
   );
   if (misplaced !== undefined)
     throw createUsageError(`--${misplaced} applies only to a folder of submissions.`);

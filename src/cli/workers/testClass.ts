@@ -47,7 +47,8 @@ export async function testClass(
   const { options } = args;
   const { out, format } = options;
   const { assignment } = grader;
-  const gradebook = parseGradebookOption(options);
+  const gradebook = parseGradebookOption(args);
+  const replaces = args.flags.has('replace');
   const roster = await loadRoster(options, io);
   if (roster === null && (gradebook === 'moodle' || gradebook === 'canvas'))
     throw createUsageError(
@@ -83,7 +84,7 @@ export async function testClass(
   const grades = toClassGrades(assignment, tested, roster, flags);
   const rows = listGradedSubmissions(tested, grades);
   const csv = gradebook
-    ? formatGradesCsvFile(grades, gradebook)
+    ? formatGradesCsvFile(grades, gradebook, { replaces })
     : `${formatGradesCsv(assignment, rows).join('\n')}\n`;
   await sink?.line((gradebook ? '' : BYTE_ORDER_MARK) + csv.slice(0, -1));
   await sink?.close();
@@ -101,7 +102,7 @@ export async function testClass(
       ...(programs.some(hasSeveralPrograms)
         ? ['To choose among several programs, use --file.']
         : []),
-      ...listGradebookFindings(grades, gradebook),
+      ...listGradebookFindings(grades, gradebook, replaces),
       `${submitted.filter(({ passed }) => passed).length} of ${formatCountWithNoun(submitted.length, 'submission')} passed all tests.`,
     ],
   });

@@ -4,6 +4,7 @@ import { BYTE_ORDER_MARK, formatCsvRow } from '../../lib/csvWriter';
 import { groupBy } from '../../lib/collections/groupBy';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import type { ClassGrades, StudentGrade } from '../gradeTypes';
+import { listFeedback, listReasons } from './feedback';
 import { describeChange } from './markChanges';
 import { escapeComment, listWorksheetLines, listWorksheetStudents } from './moodleWorksheet';
 import type { IdentifierKind } from '../rosters/rosterColumns';
@@ -13,25 +14,6 @@ export const GRADEBOOKS = ['moodle-worksheet', 'moodle', 'canvas'] as const;
 export type Gradebook = (typeof GRADEBOOKS)[number];
 
 type Rows = readonly (readonly CsvValue[])[];
-
-/** Returns a sentence for each question or task that lost points. */
-export const listReasons = ({ columns }: ClassGrades, { scores }: StudentGrade): string[] =>
-  scores.flatMap(({ reason, alternative }, x) =>
-    reason === undefined ? [] : `“${alternative ?? columns[x]?.title}”: ${reason}`,
-  );
-
-/** An acceptance shows only its note, so that the student does not learn of a flag. */
-function listFeedback(grades: ClassGrades, student: StudentGrade): string[] {
-  const { change } = student;
-  const decision = change?.total === undefined ? [change?.note ?? ''] : describeChange(student);
-  const sentences = decision
-    .filter(Boolean)
-    .map((text) => text.replace(/[\p{L}\p{N}]["”)]?$/u, '$&.'));
-  const [first, ...others] = student.scores.map(({ reason }) => reason);
-  const isOneReason =
-    first !== undefined && others.length > 0 && others.every((one) => one === first);
-  return [...sentences, ...(isOneReason ? [first] : listReasons(grades, student))];
-}
 
 /**
  * Returns the students in a gradebook file. Moodle aborts the import at an unknown student, and both
@@ -132,15 +114,20 @@ function listCanvasRows(grades: ClassGrades): Rows {
 const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\r\n`).join('');
 const formatRows = (rows: Rows): string => joinLines(rows.map(formatCsvRow));
 
-/** `base` is the app's URL, which makes the links in the detailed table clickable. */
-export function formatGradesCsv(grades: ClassGrades, gradebook?: Gradebook, base = ''): string {
+interface GradesCsvOptions {
+  /** The app's URL, which makes the links in the detailed table clickable. */
+  readonly base?: string;
+  /** Makes the worksheet replace the grades and comments that were entered in Moodle. */
+  readonly replaces?: boolean;
+}
+
+export function formatGradesCsv(
+  grades: ClassGrades,
+  gradebook?: Gradebook,
+  { base = '', replaces = false }: GradesCsvOptions = {},
+): string {
   if (gradebook === undefined) return formatRows(listDetailedRows(grades, base));
-  if (gradebook === 'moodle-worksheet')
-    return joinLines(
-      listWorksheetLines(grades, (one) =>
-        [`Points: ${one.total} of ${grades.maxTotal}.`, ...listFeedback(grades, one)].join(' '),
-      ),
-    );
+  if (gradebook === 'moodle-worksheet') return joinLines(listWorksheetLines(grades, replaces));
   return formatRows(gradebook === 'moodle' ? listMoodleRows(grades) : listCanvasRows(grades));
 }
 
@@ -148,6 +135,6 @@ export function formatGradesCsv(grades: ClassGrades, gradebook?: Gradebook, base
 export const formatGradesCsvFile = (
   grades: ClassGrades,
   gradebook?: Gradebook,
-  base = '',
+  options?: GradesCsvOptions,
 ): string =>
-  (gradebook === undefined ? BYTE_ORDER_MARK : '') + formatGradesCsv(grades, gradebook, base);
+  (gradebook === undefined ? BYTE_ORDER_MARK : '') + formatGradesCsv(grades, gradebook, options);

@@ -47,7 +47,7 @@ export function findParticipantNumber(row: Row): string | undefined {
   return /\d+$/.exec(cell ?? '')?.[0];
 }
 
-function parseGrade(cell = ''): number {
+export function parseGrade(cell = ''): number {
   const text = cell.normalize('NFKC').replace(',', '.');
   return /^\d+(?:\.\d+)?(?:e\+?\d\d?)?$/i.test(text) ? Number(text) : NaN;
 }
@@ -57,7 +57,16 @@ export function findWorksheetColumns(row: Row): WorksheetColumns | null {
   const [header, cells] = [Object.keys(row), Object.values(row)];
   if (findParticipantNumber(row) === undefined) return null;
   const maxAt = header.findIndex((label) => /^(?:maximum grade|scale)$/i.test(label));
-  if (maxAt >= 0) return { ...ENGLISH_WORKSHEET, maxGrade: parseGrade(cells[maxAt]) };
+  const { feedback, modified } = ENGLISH_WORKSHEET;
+  // A table without the times is not Moodle's own, so it says nothing about comments.
+  const takesComments =
+    readCell(row, feedback) !== undefined || readCell(row, modified) === undefined;
+  if (maxAt >= 0)
+    return {
+      ...ENGLISH_WORKSHEET,
+      feedback: takesComments ? feedback : undefined,
+      maxGrade: parseGrade(cells[maxAt]),
+    };
   const times = findTimeColumns(header);
   if (times === null) return null;
   const [submitted, graded] = times;

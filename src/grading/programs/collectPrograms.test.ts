@@ -160,8 +160,8 @@ it('reads a zipped folder of plain names', () => {
 it('writes a worksheet from the ZIP file alone', () => {
   expect(formatGradesCsv(grade(MOODLE), 'moodle-worksheet').split('\r\n')).toEqual([
     'Identifier,Grade,Last modified (grade),Feedback comments',
-    'Participant 11,85.71,-,"Points: 6 of 7. “Three nodes”: Sent &lt;b>. Expected: The program loads and runs to the end of the test."',
-    'Participant 12,100,-,Points: 7 of 7.',
+    'Participant 11,85.71,-,"Points: 6 of 7. “Three nodes”: Sent &lt;b>. Expected: The program loads and runs to the end of the test. [Conclave 18rw94a]"',
+    'Participant 12,100,-,Points: 7 of 7. [Conclave 1d4s7jx]',
     '',
   ]);
 });
@@ -186,7 +186,10 @@ it.each([
   ).split('\r\n');
   expect(lines[0]).toBe([0, 4, 8, 9].map((at) => header.split(',')[at]).join());
   expect(lines[1]).toContain(`${prefix}11,12,-,`);
-  expect(lines.slice(2)).toEqual([`${prefix}12,14,1 May 2026,Points: 7 of 7.`, '']);
+  expect(lines.slice(2)).toEqual([
+    `${prefix}12,14,1 May 2026,Points: 7 of 7. [Conclave 1d4s7jx]`,
+    '',
+  ]);
   expect(findWorksheetProblem(grade(MOODLE, toWorksheet(header, prefix, 'fail pass')))).toContain(
     'no maximum grade',
   );

@@ -75,8 +75,19 @@ export const gradingTexts = {
   'grading.defaultWorksheet':
     '100, in English. For group work, other settings or a second upload, open Moodle’s worksheet as the roster',
   'grading.leftOut': '{{count}} left out, matching no student or several: {{names}}',
-  'grading.secondUpload':
-    'To replace earlier grades, allow updating newer records when you upload it.',
+  'grading.secondUpload': 'After any change in Moodle, open a fresh worksheet as the roster.',
+  'grading.manual.title': 'Entered in Moodle',
+  'grading.manual.kept_one':
+    '{{count}} student has a grade or comment that was entered in Moodle. The worksheet leaves it alone.',
+  'grading.manual.kept_other':
+    '{{count}} students have a grade or comment that was entered in Moodle. The worksheet leaves them alone.',
+  'grading.manual.replaced_one':
+    '{{count}} student has a grade or comment that was entered in Moodle. The worksheet replaces it.',
+  'grading.manual.replaced_other':
+    '{{count}} students have a grade or comment that was entered in Moodle. The worksheet replaces them.',
+  'grading.manual.row': ': {{grade}} in Moodle, {{total}} of {{maxTotal}} points here.',
+  'grading.manual.noGrade': 'no grade',
+  'grading.manual.replace': 'Replace with Conclave’s grades and comments',
   'grading.needsRoster': 'Needs a roster with these students.',
   'grading.detailsHelp': 'All rows, with reasons.',
   'grading.copy': 'Copy as CSV',

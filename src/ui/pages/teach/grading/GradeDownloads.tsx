@@ -1,5 +1,6 @@
 /** Saves the grades in detail, or for a gradebook. */
 import type { ReactNode } from 'react';
+import { useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { ClassGrades } from '../../../../grading/gradeTypes';
 import type { Gradebook } from '../../../../grading/gradebooks/gradesCsv';
@@ -11,10 +12,13 @@ import {
 import {
   findExportedColumns,
   findWorksheetProblem,
+  listManualEntries,
 } from '../../../../grading/gradebooks/moodleWorksheet';
+import type { MoodleEntry } from '../../../../grading/gradebooks/moodleWorksheet';
 import { BYTE_ORDER_MARK } from '../../../../lib/csvWriter';
 import { truncateWithEllipsis } from '../../../../scenario/validation/validationProblems';
 import { Button } from '../../../components/Button';
+import { Checkbox } from '../../../components/forms/Checkbox';
 import { CopyField, useCopyField } from '../../../components/forms/CopyField';
 import { downloadText, toFileName } from '../../../lib/download';
 import { ExportButton } from '../../../features/notices/ExportButton';
@@ -26,19 +30,22 @@ import { useCourseSite } from '../../../lib/shareUrl';
 function GradebookDownload({
   grades,
   gradebook,
+  kept,
 }: {
   readonly grades: ClassGrades;
   readonly gradebook: Gradebook;
+  /** How many rows of the worksheet stay as they are in Moodle. */
+  readonly kept: number;
 }): ReactNode {
   const { t } = useTranslation();
   const included = new Set(listGradebookStudents(grades, gradebook));
-  const count = included.size;
+  const isWorksheet = gradebook === 'moodle-worksheet';
+  const count = included.size - (isWorksheet ? kept : 0);
   const unmatched = grades.students.filter((one) => one.total !== null && !included.has(one));
   const names = truncateWithEllipsis(
     unmatched.map((one) => getStudentLabel(t, one)).join(', '),
     120,
   );
-  const isWorksheet = gradebook === 'moodle-worksheet';
   const problem = isWorksheet
     ? findWorksheetProblem(grades)
     : count === 0
@@ -53,7 +60,7 @@ function GradebookDownload({
         save={() =>
           downloadText(
             `${toFileName(grades.lesson)}-${gradebook}.csv`,
-            formatGradesCsvFile(grades, gradebook),
+            formatGradesCsvFile(grades, gradebook, { replaces: kept === 0 }),
             'text/csv',
           )
         }
@@ -66,6 +73,42 @@ function GradebookDownload({
         )}
       </p>
     </div>
+  );
+}
+
+function ManualEntries({
+  entries,
+  maxTotal,
+  replaces,
+  onChange,
+}: {
+  readonly entries: readonly MoodleEntry[];
+  readonly maxTotal: number;
+  readonly replaces: boolean;
+  readonly onChange: (replaces: boolean) => void;
+}): ReactNode {
+  const { t } = useTranslation();
+  const title = t(replaces ? 'grading.manual.replaced' : 'grading.manual.kept', {
+    count: entries.length,
+  });
+  return (
+    <section className="callout stack stack--tight" aria-label={t('grading.manual.title')}>
+      <p role="status">{title}</p>
+      <ul className="grading__manual" tabIndex={0} aria-label={t('grading.manual.title')}>
+        {entries.map(({ student, grade, comment }, at) => (
+          <li key={at}>
+            <b dir="auto">{getStudentLabel(t, student)}</b>
+            {t('grading.manual.row', {
+              grade: grade || t('grading.manual.noGrade'),
+              total: student.total,
+              maxTotal,
+            })}{' '}
+            {comment !== '' && <q dir="auto">{truncateWithEllipsis(comment, 200)}</q>}
+          </li>
+        ))}
+      </ul>
+      <Checkbox label={t('grading.manual.replace')} checked={replaces} onChange={onChange} />
+    </section>
   );
 }
 
@@ -94,25 +137,40 @@ export function GradeDownloads({ grades, details, hasMarks }: Props): ReactNode 
   // The details contain links.
   useCourseSite();
   const hasGrades = hasMarks && grades.students.some(({ total }) => total !== null);
+  const manual = hasGrades ? listManualEntries(grades) : [];
+  const [replaces, setReplaces] = useState(false);
+  const kept = replaces ? 0 : manual.length;
   return (
-    <div className="grading__downloads">
-      {hasGrades &&
-        GRADEBOOKS.map((one) => <GradebookDownload key={one} grades={grades} gradebook={one} />)}
-      <div>
-        <ExportButton
-          label={t('grading.download.details')}
-          save={() =>
-            downloadText(
-              `${toFileName(grades.lesson)}-${hasMarks ? 'grades' : 'answers'}.csv`,
-              details(grades),
-              'text/csv',
-            )
-          }
+    <>
+      {manual.length > 0 && (
+        <ManualEntries
+          entries={manual}
+          maxTotal={grades.maxTotal}
+          replaces={replaces}
+          onChange={setReplaces}
         />
-        <p className="note">{t('grading.detailsHelp')}</p>
+      )}
+      <div className="grading__downloads">
+        {hasGrades &&
+          GRADEBOOKS.map((one) => (
+            <GradebookDownload key={one} grades={grades} gradebook={one} kept={kept} />
+          ))}
+        <div>
+          <ExportButton
+            label={t('grading.download.details')}
+            save={() =>
+              downloadText(
+                `${toFileName(grades.lesson)}-${hasMarks ? 'grades' : 'answers'}.csv`,
+                details(grades),
+                'text/csv',
+              )
+            }
+          />
+          <p className="note">{t('grading.detailsHelp')}</p>
+        </div>
+        {!hasMarks && <CopyButton csv={details(grades)} />}
+        <LinkReach />
       </div>
-      {!hasMarks && <CopyButton csv={details(grades)} />}
-      <LinkReach />
-    </div>
+    </>
   );
 }

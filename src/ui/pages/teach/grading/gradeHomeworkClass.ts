@@ -98,6 +98,6 @@ export async function gradeHomeworkClass(
     grades,
     submissions,
     loadWork: async (at) => ({ items: await listWork(lesson, submissions[at]!) }),
-    formatDetails: (changed) => formatGradesCsvFile(changed, undefined, getShareUrl('')),
+    formatDetails: (changed) => formatGradesCsvFile(changed, undefined, { base: getShareUrl('') }),
   };
 }
