@@ -8,6 +8,7 @@ import { sumPoints } from '../../lessons/sumPoints';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import type { AssignedItem, Person } from '../submissions/assignToStudents';
 import { assignToStudents } from '../submissions/assignToStudents';
+import { findLatestTime } from '../submissions/attemptTimes';
 import type { Attempt, StudentWork } from './flagSubmissions';
 import { countMismatches, createFlagger, isIdUnverifiable } from './flagSubmissions';
 import type { ClassGrades, Flag, GradeColumn, Score, StudentGrade } from '../gradeTypes';
@@ -52,12 +53,20 @@ function checkLesson(item: ReceivedItem, title: string, instance: StudentInstanc
   return { ...item, submission: null, problem, claimedId: submission.studentId };
 }
 
-/** The latest submission counts, but never another student's in place of the student's own. */
+/**
+ * The latest submission counts, but never another student's in place of the student's own. A student's
+ * clock may be wrong, so it decides only between submissions that the LMS's times do not put in order.
+ */
 function chooseAttempt(attempts: readonly Attempt[]): Attempt | null {
   const own = attempts.filter(({ owner }) => owner === undefined);
+  const candidates = own.length > 0 ? own : attempts;
+  const latest = findLatestTime(candidates.map(({ sender }) => sender?.sentAt));
   const getTime = ({ submission }: Attempt): number => submission.createdAtMs ?? 0;
   return (
-    (own.length > 0 ? own : attempts).toSorted((a, b) => getTime(a) - getTime(b)).at(-1) ?? null
+    candidates
+      .filter(({ sender }) => (sender?.sentAt ?? latest) === latest)
+      .toSorted((a, b) => getTime(a) - getTime(b))
+      .at(-1) ?? null
   );
 }
 

@@ -1,4 +1,5 @@
 /** Splits a folder or a ZIP file into the files and subfolders that students sent. */
+import { findLatestTime } from '../submissions/attemptTimes';
 import type { Sender } from '../submissions/senders';
 import { findLmsSender, findSenderInPath, isAnonymousInCanvas } from '../submissions/senders';
 import type { InputFile, UnpackedFile } from '../submissions/submissionFiles';
@@ -55,19 +56,32 @@ function createAccountFinder(entryNames: readonly string[]): (path: string) => S
   };
 }
 
-/** If a later download has a program from the same account, it replaces the account's earlier files. */
+/** If a later download has a program from the same account, it replaces the account's earlier files, unless the LMS says that it is older. */
 function keepLatest(downloads: readonly (readonly UnpackedFile[])[]): UnpackedFile[] {
   return downloads.reduce<UnpackedFile[]>((earlier, files) => {
     const findAccount = createAccountFinder([...new Set([...earlier, ...files].map(getEntryName))]);
     const getAccount = ({ path }: UnpackedFile): string | undefined =>
       findAccount(path)?.lmsId?.value;
-    const replaced = new Set(
-      files
-        .filter(({ path }) => isProgramFile(path))
-        .map(getAccount)
-        .filter(Boolean),
-    );
-    return [...earlier.filter((file) => !replaced.has(getAccount(file))), ...files];
+    const findTimes = (some: readonly UnpackedFile[]): Map<string | undefined, string> => {
+      const programs = some.filter((file) => isProgramFile(file.path) && getAccount(file));
+      const getTime = ({ path, uploadedAt }: UnpackedFile): string | undefined =>
+        findAccount(path)?.sentAt ?? uploadedAt;
+      return new Map(
+        [...groupBy(programs, getAccount)].map(([id, own]) => [
+          id,
+          findLatestTime(own.map(getTime)),
+        ]),
+      );
+    };
+    const [before, added] = [findTimes(earlier), findTimes(files)];
+    const isOutdated = (file: UnpackedFile): boolean => {
+      const time = added.get(getAccount(file)) ?? '';
+      return time !== '' && time < (before.get(getAccount(file)) ?? '');
+    };
+    return [
+      ...earlier.filter((file) => !added.has(getAccount(file)) || isOutdated(file)),
+      ...files.filter((file) => !isOutdated(file)),
+    ];
   }, []);
 }
 

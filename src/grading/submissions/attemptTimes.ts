@@ -1,4 +1,4 @@
-/** Reads the time of an attempt from the date that Brightspace writes into a file's name, in the lecturer's language. */
+/** Reads the time of an attempt from the date that Brightspace writes into a file's name, in the lecturer's language, or from a table's cell. */
 
 /** How the months begin in English, French, Spanish, Portuguese, Italian, Dutch, German, Scandinavian languages and Turkish, without accents. */
 const MONTHS = [
@@ -18,7 +18,7 @@ const MONTHS = [
 
 /** A file name cannot have a colon, so 9:10 becomes `910`. */
 const DATE_AND_TIME =
-  /^(.*?\d{4}.*?\D)(\d\d?)(?:[:._]| ?h ?)?(\d\d)(?: ?([ap])\.? ?m\.?| ?(?:uhr|uur|h))?$/;
+  /^(.*?\d{4}.*?\D)(\d\d?)(?:[:._]| ?h ?)?(\d\d)(:\d\d)?(?: ?([ap])\.? ?m\.?| ?(?:uhr|uur|h))?(?: (?:utc|gmt)\S*)?$/;
 /** `2026-03-09` or `2026年3月9日`. With the year last, the order of the other numbers is unknown. */
 const YEAR_FIRST = /^(\d{4})\D{1,2}(\d\d?)\D{1,2}(\d\d?)\D+$/;
 /** Chinese, Japanese and Korean name the half of the day before the time. */
@@ -40,10 +40,14 @@ function parseDate(date: string): string | undefined {
 /** Turns `Mar 9, 2026 910 PM` or `9 maart 2026 2110` into `2026-03-09 21:10`. Returns undefined for other forms. */
 export function parseAttemptTime(text: string): string | undefined {
   const plain = text.normalize('NFKD').replace(/\p{M}/gu, '').normalize().toLowerCase().trim();
-  const [, date = '', clockHour, minute, suffix] = DATE_AND_TIME.exec(plain) ?? [];
+  const [, date = '', clockHour, minute, seconds = '', suffix] = DATE_AND_TIME.exec(plain) ?? [];
   const day = parseDate(date);
   if (day === undefined) return undefined;
   const half = suffix ?? Object.entries(HALVES).find(([, words]) => words.test(date))?.[0];
   const hour = half ? (Number(clockHour) % 12) + (half === 'p' ? 12 : 0) : Number(clockHour);
-  return `${day} ${pad(hour)}:${minute}`;
+  return `${day} ${pad(hour)}:${minute}${seconds}`;
 }
+
+/** Returns an empty text if no time is known. */
+export const findLatestTime = (times: readonly (string | undefined)[]): string =>
+  times.reduce<string>((latest, time = '') => (time > latest ? time : latest), '');

@@ -50,7 +50,8 @@ function* scan(text: string): IncrementalWork<readonly StudentSubmission[]> {
 
 function* receiveFile(file: InputText): IncrementalWork<readonly ReceivedItem[]> {
   const { path: source } = file;
-  const lmsSender = findLmsSender(source);
+  const account = findLmsSender(source);
+  const lmsSender = account && { ...account, sentAt: account.sentAt ?? file.uploadedAt };
   const fileSender = lmsSender ?? (source === '' ? null : findSenderInPath(source));
   const found = 'text' in file ? yield* scan(file.text) : [];
   const links = new Set(found.map(({ fragment }) => fragment).filter(Boolean));

@@ -22,7 +22,7 @@ export interface Sender {
   readonly ids: readonly string[];
   /** The LMS's own key for the student. */
   readonly lmsId?: { readonly column: LmsColumn; readonly value: string };
-  /** When the attempt was handed in, if the file's name says so. It sorts as text, as in `2026-03-09 21:10`. */
+  /** When the attempt was handed in, by the LMS's clock. It sorts as text, as in `2026-03-09 21:10`. */
   readonly sentAt?: string | undefined;
   /** The group that handed in the file for this member. */
   readonly group?: string;
@@ -96,6 +96,10 @@ export function findSenderInPath(path: string): Sender {
   return { kind: 'label', name: stem, ids: findIdsInText(`${stem} ${folder}`) };
 }
 
+/** The columns in which the tables of Moodle, Canvas and online forms say when a row was handed in. */
+const TIME_COLUMN =
+  /^(?:last modified \(submission\)|submitted(?: at| on)?|submission (?:date|time)|completed|completion time|timestamp)$/i;
+
 export function findSenderInText({ note, columns = {} }: StudentSubmission): Sender | null {
   const { Email: address, Subject: subject } = columns;
   if (address !== undefined && subject !== undefined)
@@ -110,8 +114,11 @@ export function findSenderInText({ note, columns = {} }: StudentSubmission): Sen
   const ids = identifiers
     .filter((x) => getIdentifierKind(header[x] ?? '') !== 'id' || identifiers.length === 1)
     .flatMap((x) => cells[x] ?? []);
-  if (ids.length > 0) return { kind: 'account', name, ids };
-  return note === '' ? null : { kind: 'label', name: name || note, ids: findIdsInText(note) };
+  const sentAt = parseAttemptTime(cells[header.findIndex((one) => TIME_COLUMN.test(one))] ?? '');
+  if (ids.length > 0) return { kind: 'account', name, ids, sentAt };
+  return note === ''
+    ? null
+    : { kind: 'label', name: name || note, ids: findIdsInText(note), sentAt };
 }
 
 export const describeSender = ({ name, ids, lmsId }: Sender): string =>

@@ -5,19 +5,23 @@ import type { Problem } from '../../scenario/types';
 import { MAX_ANSWERS_FILE_BYTES, MAX_HOMEWORK_INPUT_BYTES } from '../../lessons/limits';
 import { decodeAnswersFile } from '../../lessons/decodeAnswersFile';
 import { isSystemFile } from './systemFiles';
+import { readZipEntryTimes } from './zipEntryTimes';
 
 /** `path` is the file's name, after its folders if a folder was given. It uses `/` on every system, and ends with it for an empty folder. */
 export interface InputFile {
   readonly path: string;
   readonly content: Uint8Array | string;
+  /** When Moodle received the file, if it is from Moodle's ZIP archive. It sorts as text. */
+  readonly uploadedAt?: string | undefined;
 }
 
-export type InputText = { readonly path: string } & (
-  | { readonly text: string; readonly notes?: readonly Problem[] | undefined }
-  | { readonly problem: string }
-);
+export type InputText = Omit<InputFile, 'content'> &
+  (
+    | { readonly text: string; readonly notes?: readonly Problem[] | undefined }
+    | { readonly problem: string }
+  );
 
-export type UnpackedFile = InputFile | { readonly path: string; readonly problem: string };
+export type UnpackedFile = InputFile | (Omit<InputFile, 'content'> & { readonly problem: string });
 
 /** A file whose content is not needed is listed as empty, so that attachments do not count toward the limits. */
 export type ContentFilter = (path: string) => boolean;
@@ -26,6 +30,8 @@ export type ContentFilter = (path: string) => boolean;
 const MAX_ZIP_DEPTH = 2;
 /** Office documents are ZIP archives too, even if renamed as a script, but their parts are not submissions. */
 const OFFICE_FILE = /\.(?:docx|xlsx|pptx|od[tsp]|pages|numbers|[cm]?js|ts|py)$/i;
+/** Moodle dates an uploaded file by its upload, but an online text by the download. Other archives have times from anyone's clock. */
+const MOODLE_UPLOAD = '_assignsubmission_file';
 const OTHER_ARCHIVE = /\.(?:7z|rar|tar|tgz|gz|bz2|xz|zst)$/i;
 const NOT_ZIP = 'Only ZIP archives can be opened. Extract this archive first.';
 const ENCRYPTED = 'The ZIP archive is encrypted with a password. Extract it first.';
@@ -66,7 +72,7 @@ const sortByPath = (files: readonly InputFile[]): InputFile[] =>
   files.toSorted((a, b) => Number(a.path > b.path) - Number(a.path < b.path));
 
 function* readArchive(
-  path: string,
+  { path, uploadedAt }: Omit<InputFile, 'content'>,
   bytes: Uint8Array,
   needsContent: ContentFilter,
   budget: { bytes: number },
@@ -103,7 +109,12 @@ function* readArchive(
   }
   const toPath = (name: string): string => `${path}/${repairEntryName(name)}`;
   for (const name of oversized) yield { path: toPath(name), problem: TOO_LARGE };
-  const files = Object.entries(entries).map(([name, content]) => ({ path: toPath(name), content }));
+  const times = readZipEntryTimes(bytes);
+  const files = Object.entries(entries).map(([name, content]): InputFile => ({
+    path: toPath(name),
+    content,
+    uploadedAt: uploadedAt ?? (name.includes(MOODLE_UPLOAD) ? times.get(name) : undefined),
+  }));
   for (const name of unread) files.push({ path: toPath(name), content: new Uint8Array() });
   if (files.length + oversized.length === 0) yield { path, problem: 'The ZIP archive is empty.' };
   yield* unpackFiles(files, needsContent, budget, depth + 1);
@@ -118,26 +129,29 @@ export function* unpackFiles(
 ): Generator<UnpackedFile> {
   // macOS decomposes accents in file names.
   const named = files.map((file) => ({ ...file, path: file.path.normalize('NFC') }));
-  for (const { path, content } of sortByPath(named)) {
+  for (const file of sortByPath(named)) {
+    const { path, content } = file;
     if (isSystemFile(path)) continue;
-    if (typeof content === 'string') yield { path, content };
+    if (typeof content === 'string') yield file;
     else if (content.length > MAX_HOMEWORK_INPUT_BYTES) yield { path, problem: TOO_LARGE };
     else if (isZip(content) ? !OFFICE_FILE.test(path) : isArchive(path) && !isText(content))
-      yield* readArchive(path, content, needsContent, budget, depth);
+      yield* readArchive(file, content, needsContent, budget, depth);
     else if (content.length > MAX_ANSWERS_FILE_BYTES) yield { path, problem: TOO_LARGE };
-    else yield { path, content };
+    else yield file;
   }
 }
 
 export function* readInputFiles(files: readonly InputFile[]): Generator<InputText> {
   for (const file of unpackFiles(files)) {
-    const { path } = file;
+    const { path, uploadedAt } = file;
     if (path.endsWith('/')) continue;
     if ('problem' in file) yield file;
     else if (typeof file.content === 'string') yield { path, text: file.content };
     else {
       const text = decodeAnswersFile(file.content);
-      yield text.ok ? { path, text: text.value, notes: text.notes } : { path, problem: NOT_TEXT };
+      yield text.ok
+        ? { path, uploadedAt, text: text.value, notes: text.notes }
+        : { path, problem: NOT_TEXT };
     }
   }
 }

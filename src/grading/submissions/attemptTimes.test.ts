@@ -1,0 +1,104 @@
+/** Tests that the LMS's time, and not the student's clock, decides which submission counts. */
+import { strToU8, zipSync } from 'fflate';
+import { beforeAll, describe, expect, it } from 'vitest';
+import { findAssignment } from '../../assignments/assignmentCatalog';
+import type { LoadedLesson } from '../../lessons/readLesson';
+import { collectPrograms } from '../programs/collectPrograms';
+import {
+  changeAnswer,
+  gradeAtOnce,
+  loadSampleHomework,
+  solveHomework,
+  toSubmissionUrl,
+} from '../testing/sampleHomework';
+import type { InputFile } from './submissionFiles';
+
+const [MONDAY, TUESDAY] = ['2026-11-30T23:50', '2026-12-01T08:05'];
+const MOODLE = 'Zoë Ek_31_assignsubmission_file';
+
+type Entry = readonly [name: string, content: string | Uint8Array, mtime?: string];
+
+const zip = (...entries: readonly Entry[]): Uint8Array =>
+  zipSync(
+    Object.fromEntries(
+      entries.map(([name, content, mtime = MONDAY]) => [
+        name,
+        [typeof content === 'string' ? strToU8(content) : content, { mtime }],
+      ]),
+    ),
+  );
+
+describe('homework', () => {
+  let lesson: LoadedLesson;
+  /** The first attempt earns 4 points, and its clock is ahead. The second earns 6. */
+  let first: string, second: string;
+  beforeAll(async () => {
+    lesson = await loadSampleHomework();
+    const solved = await solveHomework(lesson, 'z3100');
+    const wrong = changeAnswer(solved, 0, { response: { type: 'number', value: 999 } });
+    [first, second] = [toSubmissionUrl({ ...wrong, createdAtMs: 9e12 }), toSubmissionUrl(solved)];
+  });
+  const grade = async (path: string, content: InputFile['content']): Promise<unknown[]> =>
+    (await gradeAtOnce(lesson, [{ path, content }])).students.map(({ total }) => total);
+
+  it.each([
+    ['Moodle', `${MOODLE}/b.txt`, `${MOODLE}/a.txt`],
+    [
+      'Brightspace',
+      '31-9 - Zoë Ek - Nov 30, 2026 1150 PM - a.txt',
+      '31-9 - Zoë Ek - Dec 1, 2026 805 AM - a.txt',
+    ],
+    [
+      'Blackboard',
+      'HW_zek_attempt_2026-11-30-23-50-10_b.txt',
+      'HW_zek_attempt_2026-11-30-23-50-40_a.txt',
+    ],
+  ])('follows the time of %s', async (_, earlier, later) => {
+    expect(await grade('all.zip', zip([earlier, first], [later, second, TUESDAY]))).toEqual([6]);
+  });
+
+  it('dates a student’s own ZIP file by its upload', async () => {
+    const own = zip(['a.txt', first, '2030-01-01T10:00']);
+    const all = zip([`${MOODLE}/own.zip`, own], [`${MOODLE}/a.txt`, second, TUESDAY]);
+    expect(await grade('all.zip', all)).toEqual([6]);
+  });
+
+  it.each([
+    ['Completed', '30 November 2026  11:50 PM', '1 December 2026  8:05 AM'],
+    [
+      'Last modified (submission)',
+      'Monday, 30 November 2026, 11:50 PM',
+      'Tuesday, 1 December 2026, 8:05 AM',
+    ],
+    ['submitted', '2026-11-30 23:50:10 UTC', '2026-11-30 23:50:40 UTC'],
+  ])('follows the column %s', async (column, earlier, later) => {
+    const table = `ID number,${column},Response\nz3100,"${later}",${second}\nz3100,"${earlier}",${first}`;
+    expect(await grade('quiz.csv', table)).toEqual([6]);
+  });
+
+  it.each([
+    ['files of one upload', `${MOODLE}/a.txt`, `${MOODLE}/b.txt`, MONDAY],
+    ['online text', `${MOODLE}/a.txt`, 'Zoë Ek_31_assignsubmission_onlinetext/a.html', TUESDAY],
+    ['Canvas', 'ekzoe_31_900_a.txt', 'ekzoe_31_901_b.txt', TUESDAY],
+  ])('has only the student’s clock for %s', async (_, one, other, mtime) => {
+    expect(await grade('all.zip', zip([one, first], [other, second, mtime]))).toEqual([4]);
+  });
+});
+
+it.each([
+  ['Moodle', `${MOODLE}/ring.js`, `${MOODLE}/ring.js`],
+  [
+    'Brightspace',
+    '31-9 - Zoë Ek - Nov 30, 2026 1150 PM - ring.js',
+    '31-9 - Zoë Ek - Dec 1, 2026 805 AM - ring.js',
+  ],
+])('tests the later program from two downloads of %s, in either order', (_, earlier, later) => {
+  const downloads = [
+    { path: 'old.zip', content: zip([earlier, 'old']) },
+    { path: 'new.zip', content: zip([later, 'new', TUESDAY]) },
+  ];
+  for (const files of [downloads, downloads.toReversed()])
+    expect(
+      collectPrograms(files, null, { assignment: findAssignment('ring')! }).programs,
+    ).toMatchObject([{ program: 'new' }]);
+});
