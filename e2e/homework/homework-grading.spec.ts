@@ -8,7 +8,9 @@ import { writeXlsx } from 'hucre/xlsx';
 import type { Page } from 'playwright/test';
 import { expectNoAxeViolations } from '../support/axeChecks';
 import { ConclavePage } from '../support/conclavePageObject';
+import { downloadFile } from '../support/fileTransfer';
 import { GradingPage, TaskSubmissionPage } from '../support/gradingPageObject';
+import { HomeworkEditorPage } from '../support/homeworkEditorPageObject';
 import { ExercisePage, HomeworkPage } from '../support/homeworkPageObject';
 import { TeachPage } from '../support/learnPageObject';
 import { LessonEditorPage } from '../support/lessonEditorPageObject';
@@ -315,3 +317,65 @@ test('corrects a range that ends early, when grading and in the editor', FULL, a
     scenes: [{ until: { atMs: 1112.154, commands: 0 }, formerUntil: { atMs: 1112 } }],
   });
 });
+
+test(
+  'hands out homework without its answers, and spares a mark in Moodle',
+  FULL,
+  async ({ page }) => {
+    const homework = new HomeworkPage(page);
+    const { conclave } = homework;
+    const [editor, grading] = [new HomeworkEditorPage(conclave), new GradingPage(conclave)];
+    await conclave.open();
+    await editor.open();
+    await editor.addMultipleChoice.click();
+    await editor.writeQuestion('How many of five make a quorum?', ['Two', 'Three']);
+    await editor.markCorrect(2);
+    await conclave.button('Explain or remove answer 2').click();
+    await editor.panel.getByRole('textbox', { name: /^Explanation/ }).fill('More than half.');
+    await editor.saveAndShare.click();
+    const authors = await editor.saveFile();
+    const students = await downloadFile(conclave.button('Save the students’ file'));
+    await conclave.button('Copy the link for students').click();
+    const link = await editor.panel.locator('.writing__link').getByRole('textbox').inputValue();
+    const { readLessonLink } = await import('../../src/lessons/lessonLinkEncoding');
+    expect(await readLessonLink(link)).toMatchObject({ value: { lesson: { forStudents: true } } });
+    expect(authors.text).toContain('More than half.');
+    expect(students.text).not.toMatch(/"right"|More than half/);
+
+    const refusal = 'Use the author’s file instead.';
+    const copy = { name: 'copy.json', mimeType: 'application/json', buffer: students.bytes };
+    await page.goto(link);
+    await homework.proveAuthorship(students.bytes);
+    await expect(page.getByRole('alert')).toContainText(refusal);
+    await expect(homework.grade).toHaveCount(0);
+    await homework.enter('s700');
+    await homework.choice(/Three$/).check();
+    await homework.review.click();
+    const submission = await homework.copySubmissionLink();
+
+    await page.goto('./#teach');
+    await page.locator('input[name="Open file"]').setInputFiles(copy);
+    await expect(page.getByText(refusal)).toBeVisible();
+    await page.goto('./#grade');
+    await page.locator('input[name="Open your file"]').setInputFiles(copy);
+    await expect(page.getByRole('alert')).toContainText(refusal);
+    await grading.homework.click();
+    await page.getByRole('option', { name: /^Untitled/ }).click();
+    await grading.openRoster(
+      Buffer.from(
+        'Identifier,Full name,ID number,Grade,Maximum grade,Last modified (grade),Feedback comments\nParticipant 4,Ann Ek,s700,7.00,10.00,-,One day late.',
+      ),
+    );
+    await grading.checkPastedAnswers(submission);
+    await expect(grading.totals).toHaveText([/^1/]);
+
+    const entered = page.getByRole('region', { name: 'Entered in Moodle' });
+    await expect(entered).toContainText(
+      'Ann Ek: 7.00 in Moodle, 1 of 1 points here. One day late.',
+    );
+    await expectNoAxeViolations(page, 'entered in Moodle');
+    expect((await grading.saveWorksheet()).text).not.toContain('Participant 4');
+    await entered.getByText('Replace with').click();
+    expect((await grading.saveWorksheet()).text).toContain('Participant 4,10,');
+  },
+);

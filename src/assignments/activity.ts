@@ -1,6 +1,7 @@
 /** What a lecturer hands out: a lesson, a homework, a practice topic or a programming assignment. */
 import type { LoadedLesson } from '../lessons';
 import { readLessonText } from '../lessons';
+import { requireAuthorsFile } from '../lessons/studentsCopy';
 import { looksLikeAssignment } from '../scenario/parsing/detectDocument';
 import type { Result } from '../scenario/types';
 import { readAssignmentText } from './readAssignment';
@@ -33,6 +34,6 @@ export async function readActivityText(text: string): Promise<Result<Activity>> 
     const read = readAssignmentText(text);
     return read.ok ? { ...read, value: { kind: 'assignment', assignment: read.value } } : read;
   }
-  const read = await readLessonText(text);
+  const read = requireAuthorsFile(await readLessonText(text));
   return read.ok ? { ...read, value: toLessonActivity(read.value) } : read;
 }

@@ -23,7 +23,7 @@ import {
   loadScenarioInput,
   readFileIfExists,
 } from './input/loadInput';
-import { omitTeacherNotes } from '../lessons/omitTeacherNotes';
+import { createStudentsCopy } from '../lessons/studentsCopy';
 import { LINK_REACH_TEXTS, getLinkReach } from '../scenario/links/linkReach';
 
 export { createProcessIo } from './stdioAndFileAccess';
@@ -88,7 +88,7 @@ export interface StartupScenarioOrLesson {
   readonly address: string;
   /** A scenario's address without the speaker notes. */
   readonly addressForClass?: string;
-  /** Two JSON versions of the lesson. Only the teacher's version includes the speaker notes. */
+  /** Two JSON versions of the lesson. Only the teacher's version includes the speaker notes, and a homework's answers. */
   readonly lesson?: { readonly forClass: string; readonly forTeacher: string };
 }
 
@@ -96,7 +96,7 @@ export interface StartupScenarioOrLesson {
 export const LESSON_FILE = 'lesson.json';
 
 function createLessonContent({ lesson }: LoadedLesson): StartupScenarioOrLesson {
-  const forClass = JSON.stringify(omitTeacherNotes(lesson));
+  const forClass = JSON.stringify(createStudentsCopy(lesson));
   return {
     address: `?lesson=${LESSON_FILE}`,
     lesson: { forClass, forTeacher: JSON.stringify(lesson) },
@@ -129,7 +129,8 @@ export async function resolveStartContent(
   name: string,
   io: CliIo,
 ): Promise<StartupScenarioOrLesson> {
-  if (looksLikeLessonLink(name)) return createLessonContent(await loadLessonInput(name, io));
+  if (looksLikeLessonLink(name))
+    return createLessonContent(await loadLessonInput(name, io, { needsAnswers: false }));
   if (looksLikeScenarioLink(name))
     return createScenarioContent(await loadScenarioInput(name, io), 'The scenario');
   const text = await readFileIfExists(name, io);

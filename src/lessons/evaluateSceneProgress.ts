@@ -94,7 +94,7 @@ export function evaluateAnswerOptions(
   from: Playhead,
   to: Playhead,
 ): readonly GoalResult[] {
-  return options.map(({ right }) =>
+  return options.map(({ right = false }) =>
     typeof right === 'boolean' ? { met: right, at: null } : evaluateGoal(run, right, from, to),
   );
 }

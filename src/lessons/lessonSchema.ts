@@ -212,7 +212,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     givens: optionalKey(booleanSchema),
     rules: optionalKey(listSchema(prose, 1, MAX_RULES, 'rules')),
     keepsPicture: optionalKey(createFlagSchema('keepsPicture')),
-    ask: optionalKey(createQuestionSchema(object, condition)),
+    ask: optionalKey(createQuestionSchema(object, condition, createFlagSchema('answerOmitted'))),
     task: optionalKey(
       object({
         text: prose,
@@ -247,6 +247,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
     title,
     about: optionalKey(prose),
     mode: optionalKey(enumSchema(['homework'])),
+    forStudents: optionalKey(createFlagSchema('forStudents')),
     seed: optionalKey(seed),
     scenes: listSchema(scene, 1, MAX_SCENES_PER_LESSON, 'scenes'),
     end: optionalKey(prose),

@@ -55,7 +55,7 @@ function createOptionReports({
 }: SceneDryRun): AnswerOptionReport[] {
   if (from === null || until === null) return [];
   return (scene.ask?.options ?? []).map(({ text, right, because = '' }, at) => {
-    const names = typeof right === 'boolean' ? [] : getGoalMetricNames(right);
+    const names = typeof right === 'object' ? getGoalMetricNames(right) : [];
     const figures = Object.fromEntries(
       names.map((name) => [name, getMetricOverRange(run, name, from, until) ?? 0]),
     );
@@ -133,7 +133,7 @@ export function createLessonSceneCheckReport(
   const options = ask?.options && createOptionReports(dryRun.asked);
   if (options !== undefined && missing === null) {
     const right = options.filter((option) => option.right).map(({ text }) => `"${text}"`);
-    if (right.length === 0) problems.push('None of the answers is correct.');
+    if (right.length === 0 && !ask?.answerOmitted) problems.push('None of the answers is correct.');
     if (right.length > 1) problems.push(`More than one answer is correct: ${right.join(', ')}.`);
   }
   const answer = ask?.answer && computeCorrectResponse(dryRun);

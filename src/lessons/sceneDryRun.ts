@@ -142,7 +142,7 @@ export class SceneDryRun {
     if (this.waiting.length === 0) {
       this.from = position;
       this.optionWatches =
-        scene.ask?.options?.map(({ right }) =>
+        scene.ask?.options?.map(({ right = false }) =>
           typeof right === 'boolean' ? right : createGoalWatcher(right, position),
         ) ?? [];
     }

@@ -25,7 +25,7 @@ export function isStillScene(scene: LessonScene, from: Pick<Playhead, 'us'>): bo
 
 /** True if the correct answer depends on which part of the run the question's scene plays. */
 export const dependsOnScene = ({ answer, options }: LessonQuestion): boolean =>
-  answer ? !answer.wholeRun : options.some(({ right }) => typeof right !== 'boolean');
+  answer ? !answer.wholeRun : options.some(({ right }) => typeof right === 'object');
 
 /** Returns the scene without its start and its end, or the same object if it has neither. */
 export function widenToWholeRun(playable: PlayableScene): PlayableScene {

@@ -27,6 +27,7 @@ class SceneChecker {
   constructor(
     private readonly run: Session,
     private readonly titles: readonly string[],
+    private readonly isStudentsCopy: boolean,
     private readonly found: ValidationProblemCollector,
   ) {
     this.goals = new GoalChecker(run.world.ids, listMetricNames(run), run.algorithm, found);
@@ -108,7 +109,13 @@ class SceneChecker {
       this.text(option.shortText, [...here, 'shortText']);
       this.text(option.because, [...here, 'because']);
       this.text(option.shortBecause, [...here, 'shortBecause']);
-      if (typeof option.right !== 'boolean') this.goals.goal(option.right, [...here, 'right']);
+      if (option.right === undefined && !this.isStudentsCopy)
+        this.found.add(
+          [...here, 'right'],
+          'The option has no "right".',
+          'Set it to true, false or a condition.',
+        );
+      if (typeof option.right === 'object') this.goals.goal(option.right, [...here, 'right']);
       const { see } = option;
       if (see === undefined || this.titles.includes(see)) continue;
       const problem = `This lesson has no scene titled ${formatValueForErrorMessage(see)}.`;
@@ -160,5 +167,6 @@ export function validateLessonScene(
     const problem = `Another scene already has the title ${formatValueForErrorMessage(scene.title)}.`;
     found.add(['scenes', at, 'title'], problem, 'Give each scene a unique title.');
   }
-  new SceneChecker(run, titles, found).scene(scene, ['scenes', at]);
+  const isStudentsCopy = lesson.mode === 'homework' && lesson.forStudents === true;
+  new SceneChecker(run, titles, isStudentsCopy, found).scene(scene, ['scenes', at]);
 }

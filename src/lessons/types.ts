@@ -16,6 +16,8 @@ export interface Lesson {
   readonly about?: string;
   /** Homework asks for the student's ID, shows no feedback, and ends with one submission. */
   readonly mode?: 'homework';
+  /** Marks the copy of a homework from which the answers were omitted. */
+  readonly forStudents?: true;
   /** Determines the instances, together with the student's ID. Defaults to the title. */
   readonly seed?: string;
   readonly scenes: readonly LessonScene[];
@@ -157,6 +159,8 @@ export interface ChoiceQuestion {
   /** Defaults to 1. */
   readonly points?: number;
   readonly options: readonly AnswerOption[];
+  /** In the students' copy: the author has marked one of the options that have no `right`. */
+  readonly answerOmitted?: true;
   readonly answer?: never;
 }
 
@@ -173,6 +177,7 @@ export interface ComputedQuestion {
   /** Replaces `because` in presentation mode. */
   readonly shortBecause?: string;
   readonly options?: never;
+  readonly answerOmitted?: never;
 }
 
 /** Says what to compute between `from` and `until`. docs/reference/lessons.md defines each value of `of`. */
@@ -231,9 +236,9 @@ export interface AnswerOption {
   readonly shortText?: string;
   /**
    * The option is correct if this goal holds between `from` and `until`, or if the author set
-   * `true`. Exactly one option must be correct.
+   * `true`. Exactly one option must be correct. The students' copy has only the goals.
    */
-  readonly right: Goal | boolean;
+  readonly right?: Goal | boolean;
   /** Explanation shown after the answer is revealed. */
   readonly because?: string;
   /** Replaces `because` in presentation mode. */

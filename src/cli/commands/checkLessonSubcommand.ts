@@ -113,7 +113,11 @@ async function saveWithVariants(loaded: LoadedLesson, path: string, io: CliIo): 
   const recorded = recordVariants(loaded);
   if (!recorded.ok) throw createInvalidInputError('The lesson', recorded.problems);
   await writeLinesToFile(path, [JSON.stringify(recorded.value, null, 2)], io);
-  io.log(`The variants are recorded in ${path}. Hand out that file, and grade with it.`);
+  const advice =
+    loaded.lesson.mode === 'homework'
+      ? 'Grade with that file. It has the answers, so open it on Teach to save the students’ file.'
+      : 'Hand out that file, and grade with it.';
+  io.log(`The variants are recorded in ${path}. ${advice}`);
 }
 
 async function saveCorrected(loaded: LoadedLesson, path: string, io: CliIo): Promise<LoadedLesson> {
@@ -129,13 +133,13 @@ async function saveCorrected(loaded: LoadedLesson, path: string, io: CliIo): Pro
 export async function runLessonSubcommand(args: CliArgs, io: CliIo): Promise<ExitCode> {
   const [source = ''] = args.given;
   const studentId = args.options['student'];
-  const given = await loadLessonInput(source, io);
-  const { correct } = args.options;
+  const { correct, record } = args.options;
+  const needsAnswers = (correct ?? record) !== undefined;
+  const given = await loadLessonInput(source, io, { needsAnswers });
   const lesson = correct === undefined ? given : await saveCorrected(given, correct, io);
   const loaded = studentId === undefined ? lesson : await loadStudentLesson(lesson, studentId);
   const path = args.options['solutions'];
   const solutions = path === undefined ? null : await loadSolutions(path, loaded, io);
-  const { record } = args.options;
   if (record !== undefined) await saveWithVariants(lesson, record, io);
   const report = createLessonCheckReport(loaded, { solutions, studentId });
   const { scenes, holds } = report;

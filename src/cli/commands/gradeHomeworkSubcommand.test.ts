@@ -7,6 +7,7 @@ import {
   solveHomework,
   toSubmissionUrl,
 } from '../../grading/testing/sampleHomework';
+import { createStudentsCopy } from '../../lessons/studentsCopy';
 import { runCommandLine } from '../commandLineProgram';
 
 const homework = readFileSync('examples/homework.json', 'utf8');
@@ -15,6 +16,13 @@ const files = new Map([
   ['lesson.json', homework.replace('"mode": "homework",', '')],
   ['roster.txt', 'a1001\nb2002\nc3003\n'],
   ['note.txt', 'Sorry, I was ill.'],
+  ['students.json', JSON.stringify(createStudentsCopy(JSON.parse(homework)))],
+  [
+    'worksheet.csv',
+    `Identifier,Full name,ID number,Grade,Maximum grade,Last modified (grade),Feedback comments
+Participant 1,Ann Ek,a1001,7.00,12.00,-,One day late.
+Participant 2,Bo Li,b2002,,12.00,-,`,
+  ],
 ]);
 beforeAll(async () => {
   const lesson = await loadSampleHomework();
@@ -49,7 +57,21 @@ it('prints a gradebook file', async () => {
   expect(out).toMatch(/^ID number,.*\r\na1001,,6,\r\n$/);
 });
 
+it('overwrites what was entered in Moodle only with --replace', async () => {
+  const line = 'homework.json a.txt - --roster worksheet.csv --gradebook moodle-worksheet';
+  const [kept, replaced] = [await runGrade(line), await runGrade(`${line} --replace`)];
+  expect(kept.out.match(/^Participant \d,\d+/gm)).toEqual(['Participant 2,12']);
+  expect(kept.log).toContain(
+    'Left alone: Ann Ek: Moodle has the grade 7.00 and the comment "One day late.". Conclave gives 6 of 6 points.\nTo overwrite what was entered in Moodle, add --replace.',
+  );
+  expect(replaced.out.match(/^Participant \d,12/gm)).toHaveLength(2);
+  expect(replaced.log).toContain('Replaced: Ann Ek');
+});
+
 it.each([
+  ['students.json a.txt', 2, 'Use the author’s file instead.'],
+  ['homework.json a.txt --gradebook canvas --replace', 1, '--replace needs --gradebook moodle-'],
+  ['lesson.json a.txt --replace', 1, '--replace needs a lesson with "mode": "homework".'],
   ['homework.json note.txt', 2, 'No submission for "Homework 1: leader election" was found.'],
   ['homework.json a.txt --gradebook ilias', 1, 'must be moodle-worksheet, moodle or canvas'],
   ['homework.json a.txt --roster roster.txt --id-column Login', 2, 'no column named "Login"'],

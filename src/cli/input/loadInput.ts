@@ -4,6 +4,7 @@
  */
 import type { LoadedLesson } from '../../lessons/index';
 import { readLessonLink, readLessonText, loadLessonCatalog } from '../../lessons/index';
+import { requireAuthorsFile } from '../../lessons/studentsCopy';
 import { looksLikeLessonLink } from '../../lessons/lessonLinkEncoding';
 import {
   findScenarioLibraryEntry,
@@ -174,8 +175,13 @@ async function loadLesson(source: string, io: CliIo): Promise<Result<LoadedLesso
 }
 
 /** Loads a lesson and prints its notes to stderr. Throws `CliError` if it cannot be loaded. */
-export async function loadLessonInput(source: string, io: CliIo): Promise<LoadedLesson> {
-  const loaded = await loadLesson(source, io);
+export async function loadLessonInput(
+  source: string,
+  io: CliIo,
+  { needsAnswers = true } = {},
+): Promise<LoadedLesson> {
+  const read = await loadLesson(source, io);
+  const loaded = needsAnswers ? requireAuthorsFile(read) : read;
   if (!loaded.ok)
     throw createInvalidInputError(
       source === '-' ? 'The lesson on stdin' : getSourceLabel(source),

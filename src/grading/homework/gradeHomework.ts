@@ -4,6 +4,7 @@ import type { Result } from '../../scenario/types';
 import { failWithProblem } from '../../scenario/validation/validationProblems';
 import { MAX_GRADED_ANSWERS } from '../../lessons/limits';
 import type { LoadedLesson } from '../../lessons/readLesson';
+import { requireAuthorsFile } from '../../lessons/studentsCopy';
 import { sumPoints } from '../../lessons/sumPoints';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import type { AssignedItem, Person } from '../submissions/assignToStudents';
@@ -168,6 +169,8 @@ export async function* gradeHomework(
   files: readonly InputFile[],
   roster: Roster | null,
 ): Work<Result<ClassGrades>> {
+  const usable = requireAuthorsFile({ ok: true, value: lesson });
+  if (!usable.ok) return usable;
   const { title } = lesson.lesson;
   const columns = listGradeColumns(lesson);
   if (columns.length === 0)

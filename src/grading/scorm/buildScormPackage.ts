@@ -3,7 +3,7 @@ import { strFromU8, strToU8, zipSync } from 'fflate';
 import type { Activity } from '../../assignments/activity';
 import { getActivityDocument, getReleasedId } from '../../assignments/activity';
 import { listLanguages } from '../../assignments/assignmentLanguages';
-import { omitTeacherNotes } from '../../lessons/omitTeacherNotes';
+import { omitTeacherNotes } from '../../lessons/studentsCopy';
 import { findLanguage } from '../../lib/programs/programLanguage';
 import { hashText } from '../../lib/rollingHash';
 import type { PackagedActivity } from './packagedActivity';

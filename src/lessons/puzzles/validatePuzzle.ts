@@ -46,7 +46,7 @@ export function validatePuzzle(
       `The known solution has ${task.solvableIn} actions, but the limit is ${task.atMost}.`,
       'Raise "atMost", or remove it.',
     );
-  if (freePlay && (task || !ask?.options?.every(({ right }) => typeof right === 'boolean')))
+  if (freePlay && (task || !ask?.options?.every(({ right }) => typeof right !== 'object')))
     report(
       ['freePlay'],
       'Free play needs a question whose answer does not depend on the run, and no task.',

@@ -80,6 +80,7 @@ function createAnswerSchema(object: ObjectSchemaFactory): FieldSchema<AnswerSpec
 export function createQuestionSchema(
   object: ObjectSchemaFactory,
   condition: FieldSchema<Goal>,
+  flag: FieldSchema<true>,
 ): FieldSchema<LessonQuestion> {
   const text = multilineTextSchema(MAX_DESCRIPTION_CODE_POINTS);
   const points = optionalKey(pointsSchema);
@@ -91,7 +92,7 @@ export function createQuestionSchema(
   const option = object({
     text,
     shortText,
-    right,
+    right: optionalKey(right),
     because,
     shortBecause,
     see: optionalKey(singleLineTextSchema()),
@@ -101,6 +102,7 @@ export function createQuestionSchema(
     shortText,
     points,
     options: listSchema(option, 2, MAX_ANSWER_OPTIONS, 'answers'),
+    answerOmitted: optionalKey(flag),
   });
   const computed = object({
     text,

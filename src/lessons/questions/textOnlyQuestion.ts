@@ -28,7 +28,7 @@ export function validateTextOnlyQuestions(
       report(key, `cannot have "${key}"`, `Remove "${key}" or "textOnly".`);
     if (kind === 'scene') continue;
     const { say, ask } = scene;
-    if (!ask?.options?.every(({ right }) => typeof right === 'boolean'))
+    if (!ask?.options?.every(({ right }) => typeof right !== 'object'))
       report(
         'ask',
         'needs a text and at least two answers',

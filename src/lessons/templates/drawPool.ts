@@ -52,7 +52,7 @@ export const recordedVariantsSchema: FieldSchema<RecordedVariants> = customSchem
 function describeJudgedParts(scene: LessonScene, scenario: Scenario): string {
   const { from, formerUntil: until = scene.until, ask, task, show } = scene;
   const conditions = (ask?.options ?? []).flatMap(({ right }) =>
-    typeof right === 'boolean' ? [] : JSON.stringify(right),
+    typeof right === 'object' ? JSON.stringify(right) : [],
   );
   const instance = hashInstance({ ...scene, title: '' }, scenario);
   return JSON.stringify([

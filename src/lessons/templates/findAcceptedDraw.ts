@@ -13,6 +13,7 @@ import {
 import { MAX_DRAWS_PER_INSTANCE } from '../limits';
 import type { LoadedLessonScene, PlayableScene } from '../readLesson';
 import { withFormerEnd } from '../sceneSteps';
+import { markStandInAnswer } from '../studentsCopy';
 import type { LessonQuestion, LessonScene, SceneBoundary, SceneTemplate } from '../types';
 import { drawScenario } from './drawScenario';
 import { findImpossibleLogs, findRejectionReason } from './rejectInstance';
@@ -57,7 +58,7 @@ function renameInQuestion(ask: LessonQuestion, rename: Rename): LessonQuestion {
   }
   const options = ask.options.map((option) => {
     const { text, right } = option;
-    if (typeof right === 'boolean') return option;
+    if (typeof right !== 'object') return option;
     // An option such as "3" is a node's name only if its condition is about that node.
     const isName = 'node' in right && [right.node].flat().includes(text);
     return { ...option, text: isName ? rename(text) : text, right: renameInGoal(right, rename) };
@@ -110,9 +111,9 @@ function createJudge(vary: SceneTemplate, release?: FormerRelease): Judge {
   const judge: Judge = (instances) =>
     (checksLogs ? findImpossibleLogs(instances[0] as PlayableScene, vary) : null) ??
     findRejectionReason(
-      instances.map((one) =>
-        withFormerEnd(release ? withFormerAlgorithm(one, release.revision) : one),
-      ),
+      instances
+        .map((one) => ({ ...one, scene: markStandInAnswer(one.scene) }))
+        .map((one) => withFormerEnd(release ? withFormerAlgorithm(one, release.revision) : one)),
       vary,
     );
   // A template with few different draws would otherwise play the same ones over and over.

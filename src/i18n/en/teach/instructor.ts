@@ -10,7 +10,7 @@ export const instructorTexts = {
   'instructor.own': 'This is your homework. Students do not see these buttons.',
   'instructor.title': 'For instructors',
   'instructor.needsFile':
-    'To work with your homework in this browser, choose the file that you saved.',
+    'To print or grade your homework, choose the author’s file, or find the homework on Teach.',
   'instructor.chooseFile': 'Choose homework file',
   'instructor.otherFile': '{{name}} is not the file of this homework.',
 } as const;

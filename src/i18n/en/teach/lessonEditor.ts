@@ -166,10 +166,14 @@ export const lessonEditorTexts = {
   'writing.forStudents': 'For students',
   'writing.forStudentsHint':
     'Without your speaker notes. Hand these out, or put the file on your site.',
+  'writing.forStudentsHint_homework':
+    'Without your marked options, explanations and speaker notes. Hand these out, or put the file on your site.',
   'writing.studentFile': 'Save the students’ file',
   'writing.forAuthor': 'For you',
   'writing.forAuthorHint':
     'With your speaker notes. Keep the file as your backup, and do not hand it out.',
+  'writing.forAuthorHint_homework':
+    'With the answers. Keep the file for grading and as your backup, and do not hand it out.',
   'writing.authorFile': 'Save the author’s file',
   'writing.authorLink': 'Copy the author’s link',
   'writing.link': 'Copy link',

@@ -1,8 +1,7 @@
 /** English texts for the dialogs that print worksheets and export question banks. */
 export const worksheetTexts = {
   'worksheet.noLesson': 'Open a homework, a lesson or a practice topic first, or choose its file.',
-  'worksheet.handedOut':
-    'This homework was not created in this browser. If it is yours, choose the file that you saved.',
+  'worksheet.handedOut': 'If this homework is yours, choose the author’s file.',
   'worksheet.chooseLesson': 'Choose file',
   'worksheet.intro': 'Each student gets their own sheet of “{{title}}”.',
   'worksheet.count': 'Number of sheets',

@@ -13,7 +13,7 @@ import { initTranslations } from '../../../i18n/initTranslations';
 import type { Lesson } from '../../../lessons';
 import { computeCorrectResponse, finishSceneDryRun, readLesson } from '../../../lessons';
 import { encodeLessonLink } from '../../../lessons/lessonLinkEncoding';
-import { omitTeacherNotes } from '../../../lessons/omitTeacherNotes';
+import { createStudentsCopy } from '../../../lessons/studentsCopy';
 import { getOpeningText } from '../../../lessons/sceneTexts';
 import { unescapeMarkup } from '../../../lessons/splitBoldText';
 import { unwrap } from '../../../lessons/testing/loadTestLesson';
@@ -137,7 +137,7 @@ async function writeHomework(number: number, keepsAll = false) {
   const asked = getDraft();
   if (asked.mode !== 'homework') await finish(reviewing.handOutAsHomework());
   await acceptReview();
-  const homework = omitTeacherNotes(await finish(buildLessonDocument(getDraft())));
+  const homework = createStudentsCopy(await finish(buildLessonDocument(getDraft())));
   const listTexts = (some: typeof scenes) =>
     some.flatMap(({ title, caption = '' }) => [title, caption]);
   const earlier = listTexts(scenes.slice(0, at + 1)).join('\n');

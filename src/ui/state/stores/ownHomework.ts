@@ -29,6 +29,7 @@ export function markOwnHomework(lesson: Homework): void {
   if (!isOwnHomework(lesson)) ownHomeworkStore.save([getHomeworkIdentity(lesson)]);
 }
 
-/** True if the open lesson is someone else's homework, which must not be printed or graded. */
+/** True if the open lesson is someone else's homework or a students' copy, which must not be printed or graded. */
 export const isKeyWithheld = ({ instance }: ActiveLesson): boolean =>
-  instance?.purpose === 'homework' && !isOwnHomework(instance.template.lesson);
+  instance?.purpose === 'homework' &&
+  (instance.template.lesson.forStudents === true || !isOwnHomework(instance.template.lesson));

@@ -16,7 +16,7 @@ import { DraftHomeworkActions } from './DraftHomeworkActions';
 import { ProblemList } from '../../../components/ProblemList';
 import { getQuestionNumber, sumPoints } from '../drafts/sceneGroupEdits';
 import { draftStore } from '../drafts/draftStoreInstance';
-import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
+import { createStudentsCopy } from '../../../../lessons/studentsCopy';
 import { buildLessonDocument } from '../drafts/buildLesson';
 import { LessonLinkSection } from '../scene-form/LessonLinkSection';
 import { useEditorTexts } from '../scene-form/useEditorTexts';
@@ -37,7 +37,7 @@ function saveLesson(lesson: Lesson, reader: 'author' | 'students'): void {
 const buildCurrentLesson = (): Promise<Lesson> =>
   buildLessonDocument(draftStore.store.getState().draft);
 
-const buildStudentLesson = (): Promise<Lesson> => buildCurrentLesson().then(omitTeacherNotes);
+const buildStudentLesson = (): Promise<Lesson> => buildCurrentLesson().then(createStudentsCopy);
 
 function setHomeworkMode(isOn: boolean): void {
   if (isOn) void handOutAsHomework();
@@ -104,7 +104,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
       {revealing.length > 0 && <RevealWarning count={revealing.length} />}
       <section className="column writing__audience">
         <h2>{t('writing.forStudents')}</h2>
-        <p className="note">{t('writing.forStudentsHint')}</p>
+        <p className="note">{t('writing.forStudentsHint', { context: draft.mode ?? '' })}</p>
         <LessonLinkSection
           key={linkKey}
           label={t(isHomework ? 'writing.studentLink' : 'writing.link')}
@@ -119,7 +119,7 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
       </section>
       <section className="column writing__audience">
         <h2>{t('writing.forAuthor')}</h2>
-        <p className="note">{t('writing.forAuthorHint')}</p>
+        <p className="note">{t('writing.forAuthorHint', { context: draft.mode ?? '' })}</p>
         <ExportButton
           disabledReason={emptyReason}
           label={t('writing.authorFile')}

@@ -164,7 +164,7 @@ function AnswerSection({
       </div>
       {isOpen && (
         <div className="stack stack--loose writing__details">
-          {typeof option.right !== 'boolean' && (
+          {typeof option.right === 'object' && (
             <SceneGoalField
               scene={scene}
               label={t('writing.rightIf')}

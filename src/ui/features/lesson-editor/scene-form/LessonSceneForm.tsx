@@ -27,7 +27,7 @@ import { sanitizeSingleLineText } from '../drafts/lessonDraft';
 import { GivensPreview } from './GivensPreview';
 import { CaptionField, NotesField, SayField, SectionField } from './SceneTextFields';
 import { PlaceholderPreview } from './PlaceholderPreview';
-import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
+import { omitTeacherNotes } from '../../../../lessons/studentsCopy';
 import { buildLessonDocument } from '../drafts/buildLesson';
 import { LessonLinkSection } from './LessonLinkSection';
 import { SceneRangeSection } from './SceneTimeRangeSection';

@@ -14,7 +14,7 @@ import { restartLesson } from './lessonController';
 import { setLessonLocation } from './lessonMode';
 import { loadForLearner } from './openLessonInstance';
 import { isBuiltInLesson, lessonProgressStore } from '../../../state/stores/lessonProgress';
-import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
+import { createStudentsCopy } from '../../../../lessons/studentsCopy';
 import type { Commit } from '../../../state/context/routerTypes';
 import { showLoadError } from '../../../state/persistence/openRuns';
 
@@ -107,7 +107,7 @@ export async function openLessonFromJsonText(app: App, text: string): Promise<vo
  */
 function keepLessonInUrl(loaded: LoadedLesson): void {
   // An author may hand out what the address bar shows.
-  const link = encodeLessonLink(omitTeacherNotes(loaded.lesson));
+  const link = encodeLessonLink(createStudentsCopy(loaded.lesson));
   setLessonLocation(loaded, {
     url: link.ok ? getRouteUrl({ kind: 'lessonLink', fragment: link.value }) : window.location.href,
   });

@@ -1,6 +1,7 @@
-/** Reads a lesson file that the lecturer has chosen. */
+/** Reads a lesson file that the lecturer has chosen to edit, print or grade. */
 import type { LoadedLesson } from '../../../../lessons';
 import { readLessonText } from '../../../../lessons';
+import { requireAuthorsFile } from '../../../../lessons/studentsCopy';
 import type { Result } from '../../../../scenario/types';
 import { failWithProblem } from '../../../../scenario/validation/validationProblems';
 import { readUploadedFile } from '../../../state/persistence/readUploadedFile';
@@ -17,5 +18,6 @@ export function readLessonFile(file: File): Promise<Result<LoadedLesson>> {
         ? (looksLikeLessonLink(text.value) ? readLessonLink : readLessonText)(text.value)
         : text,
     )
+    .then(requireAuthorsFile)
     .catch(failWithReadError);
 }

@@ -119,7 +119,9 @@ export function leadsToQuestion({ loaded, at }: Position): boolean {
   if (own === undefined || own.scene.task) return false;
   const run = JSON.stringify(own.scenario);
   const scenes = loaded.scenes.filter(({ scenario }) => JSON.stringify(scenario) === run);
-  return scenes.some(({ scene }) => scene.ask) && scenes.some(({ scene }) => scene.caption);
+  return (
+    scenes.some(({ scene }) => scene.ask) && scenes.some(({ scene }) => scene.caption !== undefined)
+  );
 }
 
 function opensOnInitialState({

@@ -5,6 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { Lesson, LoadedLesson } from '../../../../lessons';
 import { listEarlyEnds } from '../../../../lessons/earlyEnds';
+import { formatProblems } from '../../../lib/labels/formatProblems';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import {
   getHomeworkIdentity,
@@ -23,18 +24,27 @@ interface Props {
   readonly asksForId: boolean;
 }
 
+const isSameHomework = (a: Lesson, b: Lesson): boolean =>
+  getHomeworkIdentity(a) === getHomeworkIdentity(b);
+
 export function InstructorTools({ activeLesson, asksForId }: Props): ReactNode {
   const { t } = useTranslation();
   useStore(ownHomeworkStore);
+  const [chosen, setChosen] = useState<LoadedLesson | null>(null);
   const { instance } = activeLesson;
   if (instance?.purpose !== 'homework') return null;
   const { template } = instance;
-  if (isKeyWithheld(activeLesson)) return asksForId && <FileRequest lesson={template.lesson} />;
+  // The open homework may be the students' copy, which has no answers.
+  const authors =
+    chosen && isSameHomework(chosen.lesson, template.lesson)
+      ? chosen
+      : !isKeyWithheld(activeLesson) && template;
+  if (!authors) return asksForId && <FileRequest lesson={template.lesson} onChoose={setChosen} />;
   return (
     <div className="row instructor-tools" role="group" aria-label={t('instructor.title')}>
       <p>{t('instructor.own')}</p>
-      <HomeworkActions isCompact load={async () => template} reason={null} />
-      <EarlyEndNote loaded={template} />
+      <HomeworkActions isCompact load={async () => authors} reason={null} />
+      <EarlyEndNote loaded={authors} />
     </div>
   );
 }
@@ -57,14 +67,22 @@ function EarlyEndNote({ loaded }: { readonly loaded: LoadedLesson }): ReactNode 
   );
 }
 
-function FileRequest({ lesson }: { readonly lesson: Lesson }): ReactNode {
+function FileRequest({
+  lesson,
+  onChoose,
+}: {
+  readonly lesson: Lesson;
+  readonly onChoose: (authors: LoadedLesson) => void;
+}): ReactNode {
   const { t } = useTranslation();
   const [error, setError] = useState('');
   const check = async (file: File): Promise<void> => {
     const read = await readLessonFile(file);
-    if (read.ok && getHomeworkIdentity(read.value.lesson) === getHomeworkIdentity(lesson))
-      markOwnHomework(lesson);
-    else setError(t('instructor.otherFile', { name: file.name }));
+    if (!read.ok) return setError(formatProblems(read.problems));
+    if (!isSameHomework(read.value.lesson, lesson))
+      return setError(t('instructor.otherFile', { name: file.name }));
+    markOwnHomework(lesson);
+    onChoose(read.value);
   };
   return (
     <details className="disclosure note instructor-request">
