@@ -11,7 +11,7 @@ import { scenarioStorage } from '../../state/drafts/scenarioStorage';
 import { storedPrograms } from '../../state/programs/storedPrograms';
 import { latestTestStore } from '../../state/review/latestTest';
 import { resultsStore } from '../../state/review/questionResults';
-import { completedFlags, passedFlags } from '../../state/stores/achievements';
+import { completedFlags, passedFlags } from '../../state/catalog/achievements';
 import { latestActivityStore } from '../../state/stores/latestActivity';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import { ownHomeworkStore } from '../../state/stores/ownHomework';

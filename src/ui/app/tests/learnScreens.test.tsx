@@ -25,7 +25,7 @@ import * as pageWidth from '../../lib/pageWidth';
 import { topics } from '../../state/catalog/syllabusProgress';
 import { AppContext } from '../../state/context/appContext';
 import { listQuestions, readResults, recordResult } from '../../state/review/questionResults';
-import { listLevels, markCompleted } from '../../state/stores/achievements';
+import { listLevels, markCompleted } from '../../state/catalog/achievements';
 import { loadStudentWork, saveWork } from '../../state/stores/homeworkStore';
 import { getLessonStore } from '../../state/stores/lessonStore';
 import { initPageTranslations } from '../startup/i18nSetup';

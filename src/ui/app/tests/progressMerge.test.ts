@@ -24,7 +24,7 @@ import {
   mergeProgress,
 } from '../../state/review/progressLink';
 import { readResults } from '../../state/review/questionResults';
-import { hasAchievementsAtRisk, isCompleted } from '../../state/stores/achievements';
+import { hasAchievementsAtRisk, isCompleted } from '../../state/catalog/achievements';
 import { lessonProgressStore } from '../../state/stores/lessonProgress';
 import type { Items } from '../backup/backupFile';
 import { planRestore } from '../backup/planRestore';

@@ -30,7 +30,7 @@ import {
   allActivities,
   isCompleted,
   markCompleted,
-} from '../../state/stores/achievements';
+} from '../../state/catalog/achievements';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { markAsLatest } from '../../state/stores/latestActivity';
 import { saveLessonProgress } from '../../state/stores/lessonProgress';

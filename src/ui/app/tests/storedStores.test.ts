@@ -23,7 +23,7 @@ import { replacedRunStore } from '../../state/stores/replacedRunStore';
 import { practiceStore } from '../../state/stores/practiceStore';
 import { resultsStore } from '../../state/review/questionResults';
 import { ownHomeworkStore } from '../../state/stores/ownHomework';
-import { completedFlags, passedFlags } from '../../state/stores/achievements';
+import { completedFlags, passedFlags } from '../../state/catalog/achievements';
 
 const browser = installFakeBrowser();
 

@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import { useEffect } from 'react';
 import { findTextbookExercise } from '../../state/catalog/openExampleScenario';
-import { markCompleted } from '../../state/stores/achievements';
+import { markCompleted } from '../../state/catalog/achievements';
 import { NextActivities } from './NextActivities';
 
 export function TextbookExerciseEnd({ about }: { readonly about: string }): ReactNode {

@@ -3,7 +3,7 @@ import { afterAll, expect, it } from 'vitest';
 import { ASSIGNMENT_IDS } from '../../../assignments/assignmentCatalog';
 import { formatShortLink, parseShortLink } from '../../../scenario/links/shortLinks';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
-import { markCompleted } from '../stores/achievements';
+import { markCompleted } from './achievements';
 import { markAsLatest } from '../stores/latestActivity';
 import { lessonProgressStore } from '../stores/lessonProgress';
 import { builtInLessons, practiceTopics } from './lessons.precomputed';

@@ -1,6 +1,6 @@
 /** Where the user is in the syllabus, and what comes next. */
 import type { Material } from '../../../scenario/links/shortLinks';
-import { isCompleted } from '../stores/achievements';
+import { isCompleted } from './achievements';
 import { readLatestActivity } from '../stores/latestActivity';
 import { lessonProgressStore } from '../stores/lessonProgress';
 import type { Activity, Topic } from './syllabus.precomputed';

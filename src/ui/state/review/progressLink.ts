@@ -8,7 +8,7 @@ import {
   decodeJsonFragment,
 } from '../../../scenario/links/urlFragmentCodec';
 import type { Activity } from '../catalog/syllabus.precomputed';
-import type { Achievement } from '../stores/achievements';
+import type { Achievement } from '../catalog/achievements';
 import {
   allAchievements,
   allActivities,
@@ -16,7 +16,7 @@ import {
   isCompleted,
   markCompleted,
   recordAchievements,
-} from '../stores/achievements';
+} from '../catalog/achievements';
 import { markAsLatest, readLatestActivity } from '../stores/latestActivity';
 import type { LessonProgress } from '../stores/lessonProgress';
 import { combinePlaces, lessonProgressStore, parseLessonProgress } from '../stores/lessonProgress';

@@ -1,7 +1,7 @@
 /** Sums up the results of the questions for an activity or a unit. */
 import type { Activity, Unit } from '../catalog/syllabus.precomputed';
 import { findOpenScene } from '../catalog/syllabusProgress';
-import { isCompleted, listLevels } from '../stores/achievements';
+import { isCompleted, listLevels } from '../catalog/achievements';
 import type { Question, Results } from './questionResults';
 import { listQuestions } from './questionResults';
 

@@ -1,6 +1,6 @@
 /**
  * Stores the user's place in each lesson, with the answers of that attempt, most recent last.
- * Starting over resets a place. What outlasts that is in `achievements.ts`.
+ * Starting over resets a place. What outlasts that is in `catalog/achievements.ts`.
  */
 import type { QuestionResponse } from '../../../lessons/types';
 import { movedScenes } from './movedScenes.precomputed';

@@ -5,7 +5,7 @@ import type { Lecture } from '../../../../lessons/lectureSections';
 import { getLectureProgressId, loadLectureScenes } from '../../../../lessons/lectures';
 import type { Result } from '../../../../scenario/types';
 import { findSceneNumber, getRouteUrl } from '../../../lib/route';
-import { isCompleted } from '../../../state/stores/achievements';
+import { isCompleted } from '../../../state/catalog/achievements';
 import type { LoadError } from '../../../state/stores/globalUiStore';
 import type { App } from '../../../state/context/appContext';
 import { showDocumentWarnings } from '../../../state/persistence/runOpenedNotices';

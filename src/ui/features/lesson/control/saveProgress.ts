@@ -5,7 +5,7 @@ import {
   listLevels,
   markCompleted,
   recordAchievements,
-} from '../../../state/stores/achievements';
+} from '../../../state/catalog/achievements';
 import { markAsLatest } from '../../../state/stores/latestActivity';
 import { isBuiltInLesson, saveLessonProgress } from '../../../state/stores/lessonProgress';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';

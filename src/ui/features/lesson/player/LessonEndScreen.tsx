@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { isPuzzle } from '../../../../lessons/taskActionKinds';
 import { useCurrentPage } from '../../../state/context/currentMode';
-import { achievementRevisionStore } from '../../../state/stores/achievements';
+import { achievementRevisionStore } from '../../../state/catalog/achievements';
 import { isBuiltInLesson } from '../../../state/stores/lessonProgress';
 import { openGradingPage } from '../../../state/actions/openGradingPage';
 import { isScormPackage } from '../../../lib/detectHosting';

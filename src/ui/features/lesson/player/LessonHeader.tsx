@@ -11,7 +11,7 @@ import { StepProgress } from '../../../components/StepProgress';
 import { isScormPackage } from '../../../lib/detectHosting';
 import { usePageSize } from '../../../lib/usePageSize';
 import { useApp } from '../../../state/context/appContext';
-import { achievementRevisionStore } from '../../../state/stores/achievements';
+import { achievementRevisionStore } from '../../../state/catalog/achievements';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { MenuButton } from '../../menus/MenuButton';
 import { goToLessonScene } from '../control/lessonController';

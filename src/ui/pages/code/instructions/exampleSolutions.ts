@@ -1,6 +1,6 @@
 /** The examples that solve a built-in assignment. The page offers each one only after its tests have passed in this browser. */
 import type { ExampleId } from '../../../../programs/examples';
-import { isCompleted, markCompleted } from '../../../state/stores/achievements';
+import { isCompleted, markCompleted } from '../../../state/catalog/achievements';
 import { markAsLatest } from '../../../state/stores/latestActivity';
 import { hasPassedAllTests, testRunStore } from '../actions/testRunStore';
 

@@ -6,7 +6,7 @@ import { useTranslation } from 'react-i18next';
 import type { Activity } from '../../../state/catalog/syllabus.precomputed';
 import { getListedKind } from '../../../state/catalog/syllabusProgress';
 import type { Results } from '../../../state/review/questionResults';
-import { isCompleted } from '../../../state/stores/achievements';
+import { isCompleted } from '../../../state/catalog/achievements';
 import { CopyLinkButton } from '../../../features/syllabus/CopyLinkButton';
 import { MaterialLink } from '../../../features/syllabus/MaterialLink';
 import { ActivityScore, hasScore } from './Scores';

@@ -33,7 +33,7 @@ import { resultsStore } from '../../../state/review/questionResults';
 import { listMissedQuestions } from '../../../state/review/reviewPlan';
 import type { DialogId } from '../../../state/stores/globalUiStore';
 import { pageStore } from '../../../state/stores/globalUiStore';
-import { hasAchievementsAtRisk, isCompleted } from '../../../state/stores/achievements';
+import { hasAchievementsAtRisk, isCompleted } from '../../../state/catalog/achievements';
 import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
 import { ActivityList } from './ActivityList';
 import { IndexHeading } from '../../../features/syllabus/IndexHeading';

@@ -16,7 +16,7 @@ import {
   achievementRevisionStore,
   isCompleted,
   listLevels,
-} from '../../../state/stores/achievements';
+} from '../../../state/catalog/achievements';
 import { lessonProgressStore } from '../../../state/stores/lessonProgress';
 
 /** Renders again whenever progress changes, in this tab or another. */

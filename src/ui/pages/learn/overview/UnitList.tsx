@@ -16,7 +16,7 @@ import {
 } from '../../../state/catalog/syllabusProgress';
 import type { Results } from '../../../state/review/questionResults';
 import { getScore, isActivityStarted, listActivities } from '../../../state/review/scores';
-import { isCompleted } from '../../../state/stores/achievements';
+import { isCompleted } from '../../../state/catalog/achievements';
 import { Thumbnail } from '../../../features/thumbnails/Thumbnail';
 import { ActivityLink, ActivityList } from './ActivityList';
 import { CopyLinkButton } from '../../../features/syllabus/CopyLinkButton';

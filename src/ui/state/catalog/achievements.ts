@@ -6,10 +6,10 @@ import { createStore } from 'zustand/vanilla';
 import type { Material } from '../../../scenario/links/shortLinks';
 import type { StoredFamily, StoredStore } from '../../lib/storedStore';
 import { createStoredFamily } from '../../lib/storedStore';
-import type { Activity } from '../catalog/syllabus.precomputed';
-import { story, units } from '../catalog/syllabus.precomputed';
-import type { LessonProgress } from './lessonProgress';
-import { lessonProgressStore } from './lessonProgress';
+import type { Activity } from './syllabus.precomputed';
+import { story, units } from './syllabus.precomputed';
+import type { LessonProgress } from '../stores/lessonProgress';
+import { lessonProgressStore } from '../stores/lessonProgress';
 
 /** A built-in lesson's puzzle that has a task. */
 export interface Level {
