@@ -94,6 +94,21 @@ function describeWorkingLeader(
   return describeLeader(areAllUp ? 'stateAgreed' : 'stateAgreedUp');
 }
 
+const isMinority = (run: RunView, count: number): boolean =>
+  needsQuorum(run.algorithm) && 2 * count <= run.world.candidates.length && areAllNodesVoters(run);
+
+/** True if the node exchanges messages with too few nodes to lead, or with not all live servers of its service. */
+export function isIsolated(run: RunView, node: NodeId, events: number): boolean {
+  const history = getRunHistory(run);
+  const isUp = (id: NodeId): boolean => history.node(id).up.after(events);
+  const reached = history.countReachable(node, events);
+  return (
+    listServers(run).some((id) => isUp(id) && !history.canTalk(node, id, events)) ||
+    isMinority(run, reached) ||
+    2 * reached <= run.world.candidates.filter(isUp).length
+  );
+}
+
 /** Describes the only node that believes it is the leader, while it is not a working leader. */
 function describeClaimant(
   run: RunView,
@@ -121,10 +136,8 @@ function describeClaimant(
   const total = world.candidates.length;
   const needed = Math.floor(total / 2) + 1;
   const up = world.candidates.filter((id) => history.node(id).up.after(events));
-  const isMinority = needsQuorum(algorithm) && reached < needed && areAllNodesVoters(run);
-  if (links !== null && (isMinority || 2 * reached <= up.length))
-    return describe('stateOneWay', { links });
-  if (isMinority) return describe('stateMinority', { reached, total, needed });
+  if (links !== null && isIsolated(run, node, events)) return describe('stateOneWay', { links });
+  if (isMinority(run, reached)) return describe('stateMinority', { reached, total, needed });
   // A lease is held from the moment of the win, before any other node knows of it.
   if (isGranted && (change?.event ?? 0) <= claim.since) return describe('stateElected');
   if (algorithm.leadershipRule === 'majority' && hasBeenLeaderInTerm(run, claim, events))

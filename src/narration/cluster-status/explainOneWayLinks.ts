@@ -1,6 +1,8 @@
 /** Explains an outcome by links that work in only one direction. Unlike the status, it loads on first use. */
 import type { NodeId } from '../../engine/protocol';
 import { formatNode } from '../../lib/nodeNames';
+import { needsQuorum } from '../../measure/clusterStatus';
+import type { RunRange } from '../../measure/statusHistory';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import { describeOneWayLinks } from './oneWayLinks';
@@ -20,7 +22,12 @@ function sendsUnansweredHeartbeats(run: RunView, node: NodeId, events: number): 
 }
 
 /** Returns a sentence about the node's links, or an empty one if it reaches the same nodes that it hears. */
-export function explainOneWayLinks(run: RunView, node: NodeId, events: number): string {
+export function explainOneWayLinks(
+  run: RunView,
+  node: NodeId,
+  events: number,
+  effect = '',
+): string {
   const links = describeOneWayLinks(run, node, events);
   if (links === null) return '';
   const history = getRunHistory(run);
@@ -32,15 +39,31 @@ export function explainOneWayLinks(run: RunView, node: NodeId, events: number): 
     );
   });
   const blocks = isFollowed && sendsUnansweredHeartbeats(run, node, events);
-  return `${formatNode(node, 'Node')} ${links}${blocks ? ', so its heartbeats prevent an election' : ''}.`;
+  return `${formatNode(node, 'Node')} ${links}${blocks ? ', so its heartbeats prevent an election' : effect}.`;
 }
 
-/** Explains the node whose links with all other live nodes work in only one direction, or returns ''. */
-export function explainOneWayNode(run: RunView, events: number): string {
+/**
+ * Explains the node whose links with all other live nodes work in only one direction in the election
+ * `range`, or returns ''.
+ */
+export function explainOneWayNode(run: RunView, { from, to }: RunRange): string {
+  const events = to.event;
   const history = getRunHistory(run);
   const live = run.world.candidates.filter((id) => history.node(id).up.after(events));
   const isOneWay = (a: NodeId, b: NodeId): boolean =>
     a === b || history.canSend(a, b, events) !== history.canSend(b, a, events);
   const node = live.find((a) => live.every((b) => isOneWay(a, b)));
-  return node === undefined ? '' : explainOneWayLinks(run, node, events);
+  if (node === undefined) return '';
+  const isDeaf = (event: number): boolean =>
+    live.every((id) => id === node || !history.canSend(id, node, event));
+  const attempts = history
+    .factsIn(from.event, events)
+    .filter((one) => one.fact === 'attempt' && one.node === node && isDeaf(one.event));
+  const isDisrupting = attempts.length > 1 && isDeaf(events) && needsQuorum(run.algorithm);
+  return explainOneWayLinks(
+    run,
+    node,
+    events,
+    isDisrupting ? ', so it keeps starting elections that it cannot win' : '',
+  );
 }

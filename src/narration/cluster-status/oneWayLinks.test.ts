@@ -70,10 +70,31 @@ it.each([
 
 it('names a deaf follower that keeps an election from finishing', async () => {
   const { outcomes } = await openAt(9000, 'raft', [cut(['n2', 'n3', 'n4', 'n5'], 'n1')]);
-  expect(outcomes.join(' ')).toContain('n1 reaches all other nodes and hears none.');
+  expect(outcomes.join(' ')).toContain(
+    'n1 reaches all other nodes and hears none, so it keeps starting elections that it cannot win.',
+  );
 });
 
 it('does not blame heartbeats if the followers ping the leader instead', async () => {
   const { explanation } = await openAt(3020, 'bully', [cut(OTHERS, 'n5')]);
   expect(explanation).toBe('n5 reaches all other nodes and hears none.');
+});
+
+it('says that leaders were elected and did not last, once a deaf follower has deposed them', async () => {
+  const more = { nodes: 3, initial: { leader: 'n3' }, seed: '2' };
+  const { outcomes } = await openAt(8000, 'raft', [cut(['n2', 'n3'], 'n1')], more);
+  expect(outcomes.at(-1)).toMatch(/^A leader was elected \d+ times, but none lasted\. n1 reaches/);
+});
+
+it('does not count a crashed node among those that a node cannot reach', async () => {
+  const commands = [cut(OTHERS, 'n5'), { atMs: 3000, do: 'crash', node: 'n1' }];
+  const { explanation } = await openAt(3020, 'bully', commands);
+  expect(explanation).toBe('n5 reaches all other live nodes and hears none.');
+});
+
+it('names the link that breaks a ring, and no partition', async () => {
+  const { outcomes } = await openAt(9000, 'ring', [cut(OTHERS, 'n5')]);
+  expect(outcomes.at(-1)).toBe(
+    'n5 reaches all other nodes and hears none. The ring’s link from n4 to n5 is down, so no election can finish.',
+  );
 });

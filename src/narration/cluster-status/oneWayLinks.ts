@@ -24,8 +24,9 @@ export function describeOneWayLinks(run: RunView, node: NodeId, events: number):
   if (reached.join() === heard.join()) return null;
   const name = (ids: readonly NodeId[]): string => {
     if (ids.length === 0) return 'none';
-    if (ids.length < peers.length) return `only ${formatNodeNames(...ids)}`;
-    return ids.length > 1 && peers !== servers ? 'all other nodes' : formatNodeNames(...ids);
+    if (ids.length < live.length) return `only ${formatNodeNames(...ids)}`;
+    if (ids.length === 1 || peers === servers) return formatNodeNames(...ids);
+    return `all other ${live.length < peers.length ? 'live ' : ''}nodes`;
   };
   const isMute = reached.length < heard.length;
   if (peers.length === 1)

@@ -8,10 +8,10 @@ import type { MeasuredElection } from '../../measure/elections';
 import { listInterventions } from '../../measure/elections';
 import { measureRun } from '../../measure/measureAtPlayhead';
 import { METRIC_IDS } from '../../measure/metrics';
-import { getStatusAfter } from '../../measure/statusHistory';
+import { getStatusAfter, listLeaders, listStatusIntervals } from '../../measure/statusHistory';
 import type { Playhead, RunView } from '../../session/types';
 import { splitSentences } from '../captions/currentCaption';
-import { describeClusterStateAfter } from '../cluster-status/clusterStateCaptions';
+import { describeClusterStateAfter, isIsolated } from '../cluster-status/clusterStateCaptions';
 import { diagnoseMissingQuorum } from '../cluster-status/diagnoseMissingQuorum';
 import { explainOneWayLinks, explainOneWayNode } from '../cluster-status/explainOneWayLinks';
 import { findAwaitedRepair } from '../cluster-status/stuckClusterDetection';
@@ -102,12 +102,29 @@ function explainStaleLeader(situation: Situation, id: NodeId): string {
 }
 
 /** Says why the algorithm cannot replace a leader behind a partition, or is empty. */
-function explainNoElection({ run, view, event }: Situation): string {
+function explainNoElection({ run, view }: Situation): string {
   if (electsOnlyOnce(run.algorithm)) return 'This algorithm elects only once.';
-  const isCut = getRunHistory(run).cuts.after(event).size > 0;
-  return isCut && run.algorithm.presentation.needsIntactRing?.(view.world)
-    ? 'The partition breaks the ring, so no election can finish.'
-    : '';
+  const { world } = view;
+  const { ring, needsIntactRing } = run.algorithm.presentation;
+  if (!needsIntactRing?.(world)) return '';
+  for (const id of world.candidates) {
+    const next = ring?.next?.(world.node(id).state, world, id);
+    if (!next || world.linked(id, next)) continue;
+    return world.groups.length > 1 && !world.linked(next, id)
+      ? 'The partition breaks the ring, so no election can finish.'
+      : `The ring’s link from ${name(id)} to ${name(next)} is down, so no election can finish.`;
+  }
+  return '';
+}
+
+/** An election's record goes on while its winners lose leadership again. */
+function describeOpenElection({ run, election }: Situation): string {
+  const periods = listLeaders(listStatusIntervals(run.statusChanges, election));
+  const count = periods.slice(1).filter(({ working }) => working !== null).length;
+  if (count === 0) return 'The election has not finished.';
+  return count === 1
+    ? 'A leader was elected, but did not last.'
+    : `A leader was elected ${groupDigits(count)} times, but none lasted.`;
 }
 
 /** Says why no leader is working, with the sentence that the caption and its button have. */
@@ -120,9 +137,10 @@ function explainOutage(situation: Situation): string {
   const down = view.world.candidates.filter((id) => !view.world.node(id).up);
   if (down.length === view.world.candidates.length)
     return say(describeClusterStateAfter(run, event));
-  const isOneWay = describeClusterStateAfter(run, event).key.includes(':stateOneWay');
-  if (claimant && isOneWay && !diagnoseMissingQuorum(view))
-    return explainOneWayLinks(run, claimant, event);
+  const isAwake = claimant !== undefined && !view.world.node(claimant).paused;
+  const oneWay =
+    isAwake && isIsolated(run, claimant, event) && explainOneWayLinks(run, claimant, event);
+  if (oneWay && !diagnoseMissingQuorum(view)) return oneWay;
   const [gap] = down;
   const isBroken = !claimant && gap !== undefined && presentation.needsIntactRing?.(view.world);
   const reason =
@@ -134,10 +152,10 @@ function explainOutage(situation: Situation): string {
   const isOpen = election !== undefined && (election.endEvent ?? event) >= event;
   const isElecting =
     !claimant && isOpen && getRunHistory(run).hasAttempt(election.startEvent, event);
-  if (reason) return say(reason);
-  const links = explainOneWayNode(run, event);
+  const links = explainOneWayNode(run, situation.election);
+  if (reason) return joinSentences(say(reason), links);
   if (isElecting)
-    return joinSentences('The election has not finished.', links, describeCost(situation));
+    return joinSentences(describeOpenElection(situation), links, describeCost(situation));
   // The title of that result says what the nodes believe.
   const isTold = situation.election.result.kind === 'leaderDown';
   return isTold ? '' : joinSentences(say(describeClusterStateAfter(run, event)), links);
@@ -254,7 +272,7 @@ export function describeOutcome(
   switch (result.kind) {
     case 'unstable': {
       const detail = `The leadership has changed ${groupDigits(result.changes)} times in ${formatSpan(run, to.us - from.us)}.`;
-      const links = explainOneWayNode(run, event);
+      const links = explainOneWayNode(run, election);
       return { state: 'none', title: 'No stable leader', detail: joinSentences(detail, links) };
     }
     case 'splitBrain': {
