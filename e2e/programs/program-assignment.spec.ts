@@ -262,6 +262,27 @@ test.describe(() => {
   );
 });
 
+test('Run wins over a failed test’s run that is still loading', FULL, async ({ page }) => {
+  const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
+  // Holds the trial of the failed run, which alone has an end time.
+  await page.addInitScript(`{
+    const post = Worker.prototype.postMessage;
+    Worker.prototype.postMessage = function (request) {
+      if (request.kind === 'trial' && request.job.scenario?.untilMs !== undefined)
+        window.releaseTrial = () => post.call(this, request);
+      else post.call(this, request);
+    };
+  }`);
+  await editor.openAssignment('ring');
+  await editor.replaceCode(createRing('state.leader = id;'));
+  await editor.runTests.click();
+  await expect.poll(() => page.evaluate('"releaseTrial" in window')).toBe(true);
+  await editor.run(createRing('/* solved */'));
+  await page.evaluate('releaseTrial()');
+  await conclave.expectLeader('24');
+  await expect(editor.panel).toContainText('The cluster is running this code.');
+});
+
 test('the address bar names the lab, and never has its code', FULL, async ({ page }) => {
   const [conclave, editor] = [new ConclavePage(page), new ProgramEditorPage(page)];
   const fragments = new Set<string>();
@@ -276,6 +297,8 @@ test('the address bar names the lab, and never has its code', FULL, async ({ pag
   await editor.runTests.click();
   await expect(editor.testSummary).toHaveText(/^[0-6] of 7 tests passed$/);
   await editor.run(createRing('/* solved */'));
+  // The earlier code elects the same leader.
+  await expect(editor.panel).toContainText('The cluster is running this code.');
   await conclave.expectLeader('24');
   await expectUrl('#assignment=ring', true);
 

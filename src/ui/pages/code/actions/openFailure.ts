@@ -4,6 +4,7 @@ import { createStore } from 'zustand/vanilla';
 import type { TestFailure } from '../../../../assignments/types';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import type { App } from '../../../state/context/appContext';
+import { loadAtPosition } from '../../../state/persistence/openRuns';
 import { approveProgram } from '../../../state/programs/approvedPrograms';
 import { rememberOwnRun } from './buildAssignmentScenario';
 import { draftStore, listDrafts, selectDraft, updateDraft } from '../drafts/draftStore';
@@ -28,7 +29,7 @@ export function useOpenedFailure(): TestFailure | null {
   return opened?.revision === session.revision ? opened.failure : null;
 }
 
-/** Resolves to false if the run could not be opened, which a notice then explains. */
+/** Resolves to false if the run could not be opened, which a notice then explains, or if the user has started another. */
 export async function openFailure(
   app: App,
   failure: TestFailure,
@@ -44,7 +45,13 @@ export async function openFailure(
     selectDraft(listDrafts().find(({ id }) => id === draft.id) ?? draft);
   updateDraft({ ranSource: draft.source });
   const position = { event: view?.at ?? 0, us: Math.round((failure.atMs ?? 0) * 1000) };
-  if (!(await runAccess.openAtPosition(scenario, position, 'push'))) return false;
+  // The tests open this run by themselves, so it must not displace a Run that the user chooses while it loads.
+  const signal = app.mode.beginLoad();
+  const opened = await app.router.open(async () => {
+    const commit = await loadAtPosition(app, scenario, position, 'push');
+    return () => (signal.aborted ? null : commit());
+  });
+  if (!opened) return false;
   if (failure.programError !== null) {
     // The editor marks the error's line only once the run has reached it.
     session.computeTo(position.us + 1, position.event + 1);
