@@ -2,6 +2,7 @@
 import type { NodeId } from '../../engine/protocol';
 import { groupBy } from '../../lib/collections/groupBy';
 import { formatNode } from '../../lib/nodeNames';
+import { getCandidateIds } from '../../scenario/expandNodeList';
 import type { FormerRelease } from '../../scenario/versions/formerReleases';
 import { withFormerAlgorithm } from '../../scenario/versions/formerReleases';
 import type { Goal, Result } from '../../scenario/types';
@@ -11,6 +12,7 @@ import {
   formatValueForErrorMessage,
 } from '../../scenario/validation/validationProblems';
 import { MAX_DRAWS_PER_INSTANCE } from '../limits';
+import { omitNextFaults } from '../nextFaults';
 import type { LoadedLessonScene, PlayableScene } from '../readLesson';
 import { withFormerEnd } from '../sceneSteps';
 import { markStandInAnswer } from '../studentsCopy';
@@ -96,7 +98,10 @@ export function drawScenes(
   const { algorithm, sharedBy: scenes = [base.scene] } = base;
   const { vary = {}, title, pool = title } = scenes[0] as LessonScene;
   const drawn = drawScenario(base, vary, `${key}/${pool}/${number}`);
-  const renamed = scenes.map((scene) => renameInScene(scene, drawn.rename));
+  const baseIds = getCandidateIds(base.scenario.nodes);
+  const renamed = scenes.map((scene) =>
+    renameInScene(omitNextFaults(scene, baseIds), drawn.rename),
+  );
   if (drawn.missing.size > 0)
     return `the scene refers to ${formatNode([...drawn.missing][0])}, but too few nodes were drawn to include it`;
   const checked = validateScenario(drawn.scenario, algorithm, 'link');

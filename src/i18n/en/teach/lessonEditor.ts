@@ -115,7 +115,6 @@ export const lessonEditorTexts = {
   'writing.noSequel': 'The run ends here. To ask about this step, choose an earlier scene.',
   'writing.questionTitle': 'Question {{number}}',
   'writing.taskTitle': 'Task {{number}}',
-  'writing.nextFault': 'What happens next: {{faults}}.',
   'writing.own': 'Custom question',
   'writing.task': 'Or assign a task',
   'writing.ownTask': 'Custom task',

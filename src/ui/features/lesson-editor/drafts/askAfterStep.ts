@@ -3,10 +3,10 @@
  * describe that end. So the question gets a scene of its own, which starts at that picture. It stays
  * there if later steps follow, because they show what happens.
  */
-import i18next from 'i18next';
 import { isFaultCommand } from '../../../../comments/faultSpans';
 import { findCommandEvent, findWholeStep } from '../../../../comments/placeComments';
 import type { LessonQuestion } from '../../../../lessons';
+import { describeNextFaults } from '../../../../lessons/nextFaults';
 import { omitCommands } from '../../../../lessons/omitCommands';
 import { endBeforeCommand, locateTime } from '../../../../lessons/sceneBoundaries';
 import { isAfter } from '../../../../measure/positions';
@@ -126,7 +126,7 @@ export function getSequelRange({ preview }: Sequel) {
 }
 
 const describeFaults = ({ faults }: Sequel): Pick<DraftScene, 'say'> =>
-  faults.length > 0 ? { say: i18next.t('writing.nextFault', { faults: faults.join('; ') }) } : {};
+  faults.length > 0 ? { say: describeNextFaults(faults) } : {};
 
 /** Returns a question's or a task's own part of its scene. A question that needs none of the run stays at the picture. */
 function planExercise(sequel: Sequel, { ask, task, until }: DraftSceneChange): Partial<DraftScene> {
