@@ -1,6 +1,8 @@
 /** Tests a puzzle's keys, its changed rule and its replay with the real rule. */
 import { describe, expect, it } from 'vitest';
 import { algorithmRegistry } from '../../algorithms/registry';
+import { describeMove } from '../../narration/steps/describeMove';
+import { formatRow } from '../../narration/steps/rowText';
 import { loadBugs } from '../../scenario/loadBugs';
 import { createSession } from '../../session/createSession';
 import { playMove } from '../../session/moves/playMove';
@@ -11,6 +13,7 @@ import { createLessonSceneCheckReport } from '../sceneCheckReport';
 import { listProblems, loadScene } from '../testing/loadTestLesson';
 import type { LessonTask } from '../types';
 import { describeChangedRule } from './changedRule';
+import { listOwnMoves } from './replayMoves';
 import { replayWithRealRule } from './replayWithRealRule';
 
 const HOLD = { atMs: 0, do: 'hold', kinds: ['messages', 'timers'] };
@@ -50,6 +53,29 @@ it('a disk wipe breaks correct Raft, but solves only a task that does not forbid
     evaluateLessonTask(run, { ...task, actions: ['crash'], forbidsOthers: true }, from).foul,
   ).toBe('Action 1 (timeout) is forbidden. This task allows only crash.');
   expect(evaluateLessonTask(run, { ...task, actions: ['crash'] }, from).foul).toBeNull();
+});
+
+it('lists every action of the learner as a move, also those that no puzzle offers', async () => {
+  const run = await openHeldRun({ bug: 'votes-twice' });
+  playMoves(run, 'timeout n2');
+  playMove(run, { do: 'wipe', node: 'n1' });
+  playMove(run, { do: 'pause', node: 'n3' });
+  playMove(run, { do: 'partition', groups: [['n1'], ['rest']] });
+  playMoves(run, 'restart n1');
+  const rows = listOwnMoves(run).map((move) => formatRow(describeMove(run, move)));
+  expect(rows).toMatchInlineSnapshot(`
+    [
+      "n2 starts an election for term 1",
+      "n1 crashes and loses its disk",
+      "n3 pauses",
+      "Partition: n1 | n2, n3",
+      "n1 restarts, and has nothing to recover",
+    ]
+  `);
+  expect(await replayWithRealRule(run)).toMatchObject({
+    moves: { length: 5 },
+    differingMove: null,
+  });
 });
 
 it.each<[object, RegExp]>([

@@ -3,7 +3,7 @@ import type { Algorithm, Command, CommandAction } from '../../engine/protocol';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
 import type { PlayedMove } from '../../session/moves/playedMoves';
-import { listPlayedMoves } from '../../session/moves/playedMoves';
+import { toPlayedMove } from '../../session/moves/playedMoves';
 import type { RunView, Session } from '../../session/types';
 
 export function openWithoutMoves(scenario: Scenario, algorithm: Algorithm): Session {
@@ -20,6 +20,11 @@ export const getAction = ({
   ...action
 }: Command): CommandAction => action;
 
-/** Lists the learner's moves before `end`. */
+/** Lists the learner's moves before `end`, including the faults that a lenient task allows. */
 export const listOwnMoves = (run: RunView, end = run.playhead): readonly PlayedMove[] =>
-  listPlayedMoves(run).filter(({ record, first }) => record.origin === 'hand' && first < end.event);
+  run.commands
+    .filter(
+      ({ origin, outcome }) => origin === 'hand' && outcome !== null && outcome.event < end.event,
+    )
+    .map((record) => toPlayedMove(run, record))
+    .sort((a, b) => a.first - b.first);

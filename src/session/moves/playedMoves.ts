@@ -26,26 +26,33 @@ export interface PlayedMove {
 export const holdsMessages = ({ world }: Pick<RunView, 'world'>): boolean =>
   world.holding.includes('messages');
 
-function findMoves({ commands, trace }: RunView): readonly PlayedMove[] {
+/** Adds the events of an executed command. */
+export function toPlayedMove({ trace }: RunView, record: CommandRecord): PlayedMove {
+  const { event: first, us } = record.outcome!;
+  let until = first + 1;
+  while (
+    until < trace.length &&
+    trace.timeUs(until) === us &&
+    trace.kind(until) !== 'command' &&
+    trace.kind(until) !== 'start'
+  )
+    until++;
+  return { record, first, until };
+}
+
+function findMoves(run: RunView): readonly PlayedMove[] {
+  const { commands } = run;
   const moves: PlayedMove[] = [];
   if (!commands.some(({ command }) => command.do === 'hold')) return moves;
   let isHolding = false;
   const executed = commands.filter(({ outcome }) => outcome !== null);
   for (const record of executed.sort((a, b) => a.outcome!.event - b.outcome!.event)) {
-    const { event: first, us, effect } = record.outcome!;
+    const { effect } = record.outcome!;
     const { command } = record;
     if (effect === 'done' && (command.do === 'hold' || command.do === 'unhold'))
       isHolding = command.do === 'hold' && (command.kinds?.includes('messages') ?? true);
-    if (!isHolding || !MOVE_NAMES.includes(command.do as MoveName)) continue;
-    let until = first + 1;
-    while (
-      until < trace.length &&
-      trace.timeUs(until) === us &&
-      trace.kind(until) !== 'command' &&
-      trace.kind(until) !== 'start'
-    )
-      until++;
-    moves.push({ record, first, until });
+    if (isHolding && MOVE_NAMES.includes(command.do as MoveName))
+      moves.push(toPlayedMove(run, record));
   }
   return moves;
 }
