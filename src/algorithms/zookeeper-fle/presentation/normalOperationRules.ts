@@ -157,9 +157,11 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
       '  retry after a delay, up to five attempts in total',
     ],
     row: '[is|are] turned away',
+    // The host of a crashed server refuses the connection too.
+    wording: 'fail[s|] to connect to {{peers}}',
     reason: 'and will try again',
     caption:
-      '{{from, Node}} refuses the connection, so {{node, node}} will retry in {{connectMs, duration}}.',
+      '{{node, Node}} cannot connect to {{from, node}}, so it will retry in {{connectMs, duration}}.',
   },
   CL3: {
     ...onClose,
