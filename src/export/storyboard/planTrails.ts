@@ -1,5 +1,6 @@
 /** Tells an election on a ring in a few figures that have all its messages. */
 import type { NodeId } from '../../engine/protocol';
+import { readResult } from '../../measure/electionResult';
 import { formatActors } from '../../narration/steps/formatActors';
 import { formatNodes } from '../../narration/steps/rowTemplate';
 import type { RunStep } from '../../narration/steps/stepList';
@@ -21,6 +22,7 @@ const listActors = ({ trace }: RunView, events: readonly number[]): readonly Nod
 function describeDecision(
   { run, formatter: { t } }: PanelSource,
   { decisions, content }: Trail,
+  which: string,
 ): TextLine {
   if (decisions.length === 0) return [];
   const asked = content.messages.filter((one) => !isAnnouncement(one));
@@ -30,12 +32,12 @@ function describeDecision(
   const deciders = listActors(run, decisions);
   const nodes = formatNodes(run.world.ids, deciders);
   return toPlainLine(
-    t('storyboard.decision', { type: asked.at(-1)!.type, nodes, count: deciders.length }),
+    t('storyboard.decision', { type: asked.at(-1)!.type, nodes, count: deciders.length, which }),
   );
 }
 
 /** Tells what the figure shows: an election from its start to its decision, the announcement, or both. */
-function describeTrail(source: PanelSource, trail: Trail): TextLine {
+function describeTrail(source: PanelSource, trail: Trail, end: Playhead): TextLine {
   const {
     run,
     formatter: { t },
@@ -43,6 +45,8 @@ function describeTrail(source: PanelSource, trail: Trail): TextLine {
   const { starts, result, content } = trail;
   const actors = listActors(run, starts);
   const { length: count } = actors;
+  // Two leaders are no single winner.
+  const which = readResult(run, end.event).kind === 'splitBrain' ? 'a' : 'the';
   if (result !== null)
     return toPlainLine(
       t(`storyboard.${result}`, { nodes: formatNodes(run.world.ids, actors), count }),
@@ -51,11 +55,11 @@ function describeTrail(source: PanelSource, trail: Trail): TextLine {
   if (type !== undefined && content.messages.every(isAnnouncement))
     return [
       ...toSubjectLine(formatActors(run, actors)),
-      ...toPlainLine(t('storyboard.announcer', { type, count })),
+      ...toPlainLine(t('storyboard.announcer', { type, count, which })),
     ];
   const later = [
-    describeDecision(source, trail),
-    toPlainLine(type === undefined ? '' : t('storyboard.announcement', { type })),
+    describeDecision(source, trail, which),
+    toPlainLine(type === undefined ? '' : t('storyboard.announcement', { type, which })),
   ];
   return [
     ...describePanelStep(run, { events: starts }),
@@ -81,7 +85,7 @@ export function planTrails(
         ? end
         : { event: trail.until, us: run.trace.timeUs(trail.until - 1) },
     subject: { of: 'trail', trail },
-    caption: describeTrail(source, trail),
+    caption: describeTrail(source, trail, end),
   }));
   const isWide = trails.some(({ content }) => hasLongValues(content.messages));
   return splitIntoStoryboards(heading, panels, isWide || isLargeCluster(run) ? 1 : panels.length);

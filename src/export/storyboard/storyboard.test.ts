@@ -292,6 +292,22 @@ describe('an election on a ring', () => {
       'n1 starts an election; ELECTION travels until n1 knows the winner; COORDINATOR announces the result',
     ]);
   });
+
+  it('speaks of no single winner if two nodes lead', async () => {
+    const planned = await plan({
+      algorithm: 'ring',
+      params: (await load('ring/tanenbaum')).params!,
+      nodes: 4,
+      timing: 'textbook',
+      commands: [
+        { atMs: 0, do: 'partition', groups: [['n1', 'n2'], ['rest']] },
+        { atMs: 0, do: 'timeout', node: ['n1', 'n3'] },
+      ],
+    });
+    expect(planned.storyboards.at(-1)!.title).toMatch(/^Two leaders/);
+    expect(listCaptions(planned).join()).toMatch(/ a winner/);
+    expect(listCaptions(planned).join()).not.toMatch(/the (winner|result)/);
+  });
 });
 
 describe('the rounds of an exercise', () => {
