@@ -260,6 +260,15 @@ it('counts a leader that held moves elect at time 0, but not the initial one', a
   expect(computeCorrectResponse(scene)).toEqual({ type: 'choice', value: 1 });
 });
 
+it('suggests no timed question among held moves', async () => {
+  const run = await openHeldRun();
+  playMoves(run, 'timeout n2, deliver n2>n3, deliver n3>n2, deliver n2>n3');
+  const { draft } = await turnIntoLesson(convertUserCommandsToScript(run.toScenario()));
+  const offers = await offerAfterStep(draft, draft.scenes[1]!);
+  expect(offers!.choices.length).toBeGreaterThan(0);
+  expect(offers!.computed).toEqual([]);
+});
+
 describe('Tanenbaum’s example', () => {
   it.each([
     ['messages:ELECTION', 6],
