@@ -4,6 +4,7 @@
  * once reached, but `not` and `atMost` can be decided only at the end of the range.
  */
 import type { EventCondition, Micros } from '../../engine/protocol';
+import { isAfter } from '../../measure/positions';
 import { msToUs } from '../../scenario/buildRunSpec';
 import type { MetricGoal, Goal, StateCondition } from '../../scenario/types';
 import { findFirstMatchingEvent, getEventConditionNodes } from './findMatchingEvents';
@@ -70,9 +71,6 @@ export function isAwaitableGoal(run: RunWorkload, goal: Goal): boolean {
   return !('not' in goal);
 }
 
-const isBefore = (a: Playhead, b: Playhead): boolean =>
-  a.event < b.event || (a.event === b.event && a.us < b.us);
-
 /**
  * Creates a watcher that calls `search` as the run grows, and keeps the first position that it
  * finds.
@@ -83,7 +81,7 @@ function createLatchingWatcher(
   let found: Playhead | null = null;
   const metBy: GoalWatcher['metBy'] = (run, to) => {
     found ??= search(run, to);
-    return found === null || isBefore(to, found) ? null : found;
+    return found === null || isAfter(found, to) ? null : found;
   };
   return { metBy, holds: (run, to) => metBy(run, to) !== null };
 }
@@ -209,7 +207,7 @@ function watchAll(goals: readonly Goal[], from: Playhead): GoalWatcher {
       for (const watch of watches) {
         const position = watch.metBy(run, to);
         if (position === null) return null;
-        if (isBefore(latest, position)) latest = position;
+        if (isAfter(position, latest)) latest = position;
       }
       return latest;
     },
@@ -228,7 +226,7 @@ function watchAny(goals: readonly Goal[], from: Playhead): GoalWatcher {
       let first: Playhead | null = null;
       for (const watch of watches) {
         const position = watch.metBy(run, first ?? to);
-        if (position !== null && (first === null || isBefore(position, first))) first = position;
+        if (position !== null && (first === null || isAfter(first, position))) first = position;
       }
       return first;
     },

@@ -1,10 +1,11 @@
 /** Remembers where a presentation stood before a rewind, so that a branch can return there. */
+import { isAfter } from '../../../measure/positions';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
 import { getActiveApp } from '../../state/context/currentMode';
 import type { ActiveLesson } from '../../state/stores/lessonStore';
 import { restoreScene } from '../lesson/control/lessonController';
-import { isBefore, seekToStop } from './stopNavigation';
+import { seekToStop } from './stopNavigation';
 import { getLessonStore } from '../../state/stores/lessonStore';
 
 interface Place {
@@ -42,7 +43,7 @@ function isEarlier(a: Place, b: Place): boolean {
     if (a.lesson.at !== b.lesson.at) return a.lesson.at < b.lesson.at;
     if (a.lesson.revealed !== b.lesson.revealed) return b.lesson.revealed;
   }
-  return isBefore(a.playhead, b.playhead);
+  return isAfter(b.playhead, a.playhead);
 }
 
 function isRewound(): boolean {

@@ -2,6 +2,7 @@
  * Next and Back navigation for presentations, through a lesson's scenes, an exercise's rounds or the
  * stops of another run. The lesson controller decides what each scene shows.
  */
+import { isAfter } from '../../../measure/positions';
 import { hasOwnSteps, isUntouched } from '../../../comments/iterateStops';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import type { Playhead } from '../../../session/types';
@@ -31,7 +32,6 @@ import {
   getRuns,
   hasCaptions,
   isAtStop,
-  isBefore,
   playTo,
   seekToStop,
 } from './stopNavigation';
@@ -106,7 +106,7 @@ export function stepPresentationBack(app: App): void {
   else {
     const stop = hasStops(app, active) ? findStopBehind(app) : undefined;
     // A scene that starts inside a step has not stopped at the rest of it.
-    const isInScene = stop && isBefore(from, stop) && (stop.toldAt ?? Infinity) > from.event;
+    const isInScene = stop && isAfter(stop, from) && (stop.toldAt ?? Infinity) > from.event;
     if (active.solved === null && isInScene) jumpTo(app, stop);
     else goToLessonScene(app, at);
     updateLessonProgress(app);

@@ -15,7 +15,7 @@ import { listPlayedMoves } from '../../../session/moves/playedMoves';
 import { getSettleUs } from '../../../session/settleTime';
 import { seekSessionToPosition } from '../../../session/seekSessionToPosition';
 import type { CommandRecord, Playhead, Session } from '../../../session/types';
-import { comparePositions } from '../../../measure/positions';
+import { comparePositions, isAfter } from '../../../measure/positions';
 import { toPosition } from '../../state/player/stepFinders';
 import type { App } from '../../state/context/appContext';
 import { completeStep } from '../../state/player/completeStep';
@@ -74,8 +74,6 @@ function isShared(session: Session, us: Micros): boolean {
   return others.every((run) => shareInstant(first!, run, us));
 }
 
-export const isBefore = (a: Playhead, b: Playhead): boolean => comparePositions(a, b) < 0;
-
 /** After a fault, the rest of its instant is no stop of its own where stops are whole instants. */
 function isAhead(session: Session, stop: Playhead): boolean {
   const { playhead } = session;
@@ -92,7 +90,7 @@ function isAhead(session: Session, stop: Playhead): boolean {
     getKeyEvents(session).all.some(
       ({ event, until }) => event < playhead.event && until === stop.event,
     );
-  return !isTold && isBefore(playhead, stop);
+  return !isTold && isAfter(stop, playhead);
 }
 
 /** Simulates as far as the next stop. If there is none, discards what it has simulated. */
@@ -132,7 +130,7 @@ export function findStopBehind(app: App): Stop | undefined {
   const { playhead, ended } = app.session;
   // The picture no longer changes after a run has ended.
   const here = { ...playhead, us: Math.min(playhead.us, ended?.us ?? Infinity) };
-  return findStop(app, -1, (stop) => isBefore(stop, here));
+  return findStop(app, -1, (stop) => isAfter(here, stop));
 }
 
 export function isAtStop(app: App): boolean {
