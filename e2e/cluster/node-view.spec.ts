@@ -18,7 +18,8 @@ test(
     await expect(page.getByText(/^n3: last heard \d+ ms ago/)).toBeAttached();
     await expect(page.locator('[data-caption]')).toContainText('What n1 knows');
     const truthNote = page.getByText('The truth, which n1 cannot see');
-    await expect(truthNote.first()).toBeVisible();
+    for (const part of ['.strip', '.page__actions'])
+      await expect(page.locator(part).locator(truthNote)).toBeVisible();
 
     await expect
       .poll(() => conclave.getLinkInUrl()?.document)

@@ -55,6 +55,7 @@ import type { PageLayout, PageState } from './choosePageLayout';
 import { choosePageLayout } from './choosePageLayout';
 import { usePageState } from './usePageState';
 import { QuizDock, QuizTab } from './QuizDock';
+import { TruthNote } from '../../features/notices/TruthNote';
 
 interface MainPageProps {
   readonly router: App['router'];
@@ -326,6 +327,7 @@ function CaptionAndActions(): ReactNode {
     <>
       <Caption content={caption} />
       <div className="page__actions">
+        <TruthNote />
         <SectionBoundary name="faults">
           <FaultButtons offersRestart={caption.end?.remedy !== 'restart'} />
           <SendWriteButton />

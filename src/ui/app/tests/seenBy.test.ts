@@ -91,6 +91,23 @@ it('captions what the node knows, also in Present and during playback, and sugge
   expect(readCaption(app).text).toBe(belief);
 });
 
+it('marks a comment as the truth, and not what the node knows', async () => {
+  const comments = [{ after: 'crash', say: 'n3 is down.' }];
+  const commands = [{ id: 'crash', atMs: 300, do: 'crash', node: 'n3' }] as const;
+  const link = await createRunLink({ ...CRASH, commands, comments, view: { seenBy: 'n1' } });
+  const { app } = await openTab(link);
+  await loadLateCaptions();
+  app.controls.pause();
+  app.session.seekUs(100_000);
+  expect(readCaption(app).truthNote).toBeUndefined();
+  app.session.seekUs(300_000);
+  await settle();
+  const truthNote = 'The truth, which n1 cannot see';
+  expect(readCaption(app)).toMatchObject({ text: 'n3 is down.', truthNote });
+  setSeenBy(app, undefined);
+  expect(readCaption(app).truthNote).toBeUndefined();
+});
+
 it('keeps the view in the slides of a run', async () => {
   const { app } = await open();
   const source = {

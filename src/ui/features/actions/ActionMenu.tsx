@@ -31,6 +31,7 @@ import { Button } from '../../components/Button';
 import { Menu } from '../../components/Menu';
 import { usePopoverPlacement } from '../../components/usePopoverPlacement';
 import { useActionLabels } from './useActionLabels';
+import { TruthNote } from '../notices/TruthNote';
 import './actions.css';
 
 export interface ActionMenuProps {
@@ -132,6 +133,7 @@ export function ActionMenu({ scene, width, onClose }: ActionMenuProps): ReactNod
       : t('menu.title', { act: labels.action(open.act), subject: labels.subject(subject) });
   return (
     <div ref={box} className="act-menu" onKeyDownCapture={onKeyDown} data-scrolls>
+      <TruthNote />
       <div className="act-menu__close">
         <Button label={t('notice.close')} icon={X} onPress={onClose} />
       </div>

@@ -34,7 +34,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
   const { session, stores } = useApp();
   const playing = useStore(stores.player, (state) => state.playing);
   const opened = useStore(stores.player, (state) => state.opened);
-  const { title, text, prompt, when, aloud } = content;
+  const { truthNote, title, text, prompt, when, aloud } = content;
   const now = useTimeFormatter().instant(getClockUs(session));
   useHighlightCaptionNodes(content);
   const waitMs = useStore(stores.player, ({ readingPause }) => readingPause?.ms ?? 0);
@@ -54,6 +54,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
             <bdi translate="no">{when}</bdi>
           </span>
         )}
+        {truthNote && <span className="truth-note">{truthNote}</span>}
         {title && <b className="caption__title">{title} </b>}
         {/* The key remounts the text, so that browsers do not report a new sentence as a layout shift. */}
         <GlossaryText key={text} text={text} hasBoldNodes />
@@ -79,7 +80,11 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
         ))}
       <ScreenReaderAnnouncer
         text={
-          aloud ? [speaker && `${speaker}:`, title, text, prompt].filter(Boolean).join(' ') : null
+          aloud
+            ? [speaker && `${speaker}:`, truthNote && `${truthNote}:`, title, text, prompt]
+                .filter(Boolean)
+                .join(' ')
+            : null
         }
         playing={playing}
         run={opened}

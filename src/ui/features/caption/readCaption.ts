@@ -30,6 +30,8 @@ const MAX_CHARS = 176;
 
 export interface CaptionContent extends GuidedCaption {
   readonly when: string;
+  /** Precedes a text that tells more than the node knows whose view is shown. */
+  readonly truthNote?: string;
   readonly end: StuckClusterDiagnosis | null;
   /**
    * True if screen readers should announce the text: for steps and a stuck
@@ -70,13 +72,23 @@ function readSentence(app: App, maxChars: number, reservedChars: number): Captio
   const { playing, pace } = stores.player.getState();
   const guide = app.guide.getState();
   const guided = guide.getCaption(app);
-  if (guided !== undefined) return { ...guided, when: '', end: null, aloud: true };
+  // A guide that has chosen the view has texts for it.
+  const node = guide.seenBy ? undefined : getSeenBy(app);
+  const truthNote = node && i18next.t('stage.truth', { node });
+  if (guided !== undefined)
+    return {
+      ...guided,
+      when: '',
+      end: null,
+      aloud: true,
+      ...(truthNote && guided.text && { truthNote }),
+    };
   const stopped = describeBreakpoint(app);
   // While the user makes the moves, the caption tells the last one, and time stands still.
   const isManual = holdsMessages(session);
   const hidesEnd = guide.hidesStuckWarning || isManual || getSeenBy(app);
   const end = hidesEnd ? null : findWhyRunIsStuck(session);
-  const silent = { when: '', end, aloud: true };
+  const silent = { when: '', end, aloud: true, ...(truthNote && stopped && { truthNote }) };
   const isNarrow = guide.isProjected || isSmallPage();
   const layoutLimit = isNarrow ? MAX_NARROW_CAPTION_CHARS : MAX_CHARS;
   const availableChars = Math.min(maxChars, layoutLimit) - stopped.length - reservedChars;

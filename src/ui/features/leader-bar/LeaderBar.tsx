@@ -20,7 +20,7 @@ import { useApp, useSessionTick, useGuide } from '../../state/context/appContext
 import { getShownStatus } from '../../state/context/shownStatus';
 import { formatStatus } from '../../lib/labels/formatStatus';
 import { isSmallPage } from '../../lib/pageWidth';
-import { TruthNote } from '../stage/TruthNote';
+import { TruthNote } from '../notices/TruthNote';
 import { LoopMarkers } from './LoopMarkers';
 import { TimeSlider } from './TimeSlider';
 import {

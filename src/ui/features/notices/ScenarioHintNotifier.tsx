@@ -6,6 +6,7 @@ import { useEffect } from 'react';
 import { getKeyEvents } from '../../../narration/key-events/keyEventList';
 import { showNotice } from '../../state/stores/noticeStore';
 import { useApp, useSessionTick } from '../../state/context/appContext';
+import { useSeenBy } from '../../state/context/seenBy';
 
 export const showHint = (watch: string): void =>
   showNotice({ key: 'notice.watch', values: { watch }, tone: 'watch', way: null });
@@ -16,8 +17,10 @@ export function ScenarioHintNotifier(): null {
   const { event } = session.playhead;
   const keyEventCount = getKeyEvents(session).all.filter(({ until }) => until <= event).length;
   const hint = session.scenario.watch?.findLast((one) => one.beat <= keyEventCount)?.say ?? null;
+  // A hint tells what one node cannot see.
+  const isHidden = useSeenBy() !== undefined;
   useEffect(() => {
-    if (hint !== null) showHint(hint);
-  }, [hint]);
+    if (hint !== null && !isHidden) showHint(hint);
+  }, [hint, isHidden]);
   return null;
 }

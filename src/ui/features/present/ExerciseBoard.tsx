@@ -18,6 +18,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { describeQuestion } from '../inspector/overview/describeQuestion';
 import { isAtQuestion, isPlainExercise } from './exerciseRounds';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
+import { TruthNote } from '../notices/TruthNote';
 
 registerUiTranslations(exerciseAnswerTexts);
 
@@ -101,6 +102,7 @@ export function ExerciseBoard(): ReactNode {
   if (!isShown) return null;
   return (
     <section className="exercise-board" aria-label={t('exerciseAnswer.question')}>
+      <TruthNote />
       {isAtQuestion(app.session) ? <Question /> : <Counts />}
     </section>
   );

@@ -18,6 +18,7 @@ import { PresentationMenu } from './PresentationMenu';
 import { getPresentedCaption } from './presentedRun';
 import { usePresenterFaults } from './usePresenterFaults';
 import { runClickerAction } from './runClickerAction';
+import { TruthNote } from '../notices/TruthNote';
 import './presentationBar.css';
 
 export function PresentationBar(): ReactNode {
@@ -90,6 +91,7 @@ export function PresentationBar(): ReactNode {
 function FaultButtons(): ReactNode {
   return (
     <div className="present-bar__faults">
+      <TruthNote />
       {/* The index is the key, so that Partition keeps the focus when it becomes Heal. */}
       {usePresenterFaults().map(({ run, label, ...fault }, index) => (
         <Button key={index} {...fault} onPress={run}>

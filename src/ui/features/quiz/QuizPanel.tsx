@@ -18,6 +18,7 @@ import { QuestionBadge } from './QuestionBadge';
 import type { Question } from './questions';
 import type { Quiz } from './quiz';
 import { useGuide } from '../../state/context/appContext';
+import { TruthNote } from '../notices/TruthNote';
 import './quiz.css';
 
 export { toggleQuiz } from './openQuiz';
@@ -47,6 +48,7 @@ function Content({ quiz }: { readonly quiz: Quiz }): ReactNode {
   useLayoutFlag('quiz-step', view.phase !== 'paused' && view.phase !== 'done');
   return (
     <div className="quiz" data-phase={view.phase}>
+      <TruthNote />
       <div className="quiz__top">
         <b>{t('button.quizMe')}</b>
         {answered > 0 && (

@@ -18,6 +18,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import { MessageActions } from '../actions/MessageActions';
 import { usePopoverPlacement } from '../../components/usePopoverPlacement';
 import { Button } from '../../components/Button';
+import { TruthNote } from '../notices/TruthNote';
 
 /**
  * Returns the point halfway between a message's sender and receiver, which anchors the card of a
@@ -127,6 +128,7 @@ export function MessageCard({ run, sent, scene, width }: MessageCardProps): Reac
         iconSize={18}
         onPress={() => selectMessage(stores.selection, null)}
       />
+      <TruthNote />
       <dl>
         {rows.map(([name, value]) => (
           <div key={name} className="row row--spread">

@@ -22,6 +22,7 @@ import { useApp, useSessionTick } from '../../state/context/appContext';
 import type { QuickAction } from '../../state/player/quickNodeActions';
 import { QUICK_ACTIONS } from '../../state/player/quickNodeActions';
 import { isSmallPage } from '../../lib/pageWidth';
+import { TruthNote } from '../notices/TruthNote';
 
 export interface NodeToolbarProps {
   readonly node: NodeId;
@@ -160,6 +161,7 @@ export function NodeToolbar(props: NodeToolbarProps): ReactNode {
       orientation={isColumn ? 'vertical' : 'horizontal'}
       onEscape={onClose}
     >
+      <TruthNote />
       {available.map((one) => {
         const keys = formatActionKey(one);
         return (

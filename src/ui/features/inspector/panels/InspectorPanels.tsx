@@ -10,7 +10,7 @@ import type { PanelId } from '../../../state/stores/runViewSettingsStore';
 import { requestStepsFocus } from '../../../state/stores/stepsStore';
 import { useApp, useGuide } from '../../../state/context/appContext';
 import { KnowledgeText } from '../../stage/KnowledgeText';
-import { TruthNote } from '../../stage/TruthNote';
+import { TruthNote } from '../../notices/TruthNote';
 import { LazyBoundary } from '../../../components/LazyBoundary';
 import { ErrorBoundary } from '../../../components/ErrorBoundary';
 import { Button } from '../../../components/Button';

@@ -6,5 +6,5 @@ import { useSeenBy } from '../../state/context/seenBy';
 export function TruthNote(): ReactNode {
   const { t } = useTranslation();
   const node = useSeenBy();
-  return node && <p className="truth-note">{t('stage.truth', { node })}</p>;
+  return node && <span className="truth-note">{t('stage.truth', { node })}</span>;
 }
