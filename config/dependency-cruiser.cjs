@@ -39,6 +39,7 @@ const APP_PACKAGES = [
   'zustand',
   'zod',
   'idb-keyval',
+  'jsonc-parser',
   'fflate',
   'd3',
   '@codemirror',
@@ -475,6 +476,22 @@ const uiRules = [
     to: { path: '^$1/[^/]+/' },
   },
   {
+    name: 'ui-storage-is-declared',
+    comment:
+      'Declare a stored value with lib/storedStore.ts, which handles damage, full storage, other tabs and the backup.',
+    severity: 'error',
+    from: {
+      path: '^src/',
+      pathNot: [
+        '^src/ui/lib/(storedStore|unsavedWork)\\.ts$',
+        '^src/ui/app/(backup|router|scorm-player)/',
+        '/keepStorageInMoodle\\.ts$',
+        TESTS,
+      ].flat(),
+    },
+    to: { path: '^src/ui/lib/browserStorage\\.ts$' },
+  },
+  {
     name: 'ui-databases-are-backed-up',
     comment:
       "Work in a new IndexedDB database must be added to app/backup. The other two only copy local storage and an LMS's record.",
@@ -487,7 +504,7 @@ const uiRules = [
     comment: 'Stores hold plain data and do not depend on React.',
     severity: 'error',
     from: { path: uiLayer('state/stores'), pathNot: TESTS },
-    to: { path: 'node_modules/', pathNot: 'node_modules/zustand/' },
+    to: { path: 'node_modules/', pathNot: 'node_modules/(zustand|i18next)/' },
   },
 ];
 

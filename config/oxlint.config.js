@@ -179,6 +179,20 @@ const restrictSyntax = (...lists) => ({
   'conclave/no-restricted-syntax': ['error', ...lists.flat()],
 });
 
+const ROUTER_ONLY = [{ name: 'history', message: 'Use app.router.' }];
+const RAW_STORAGE = ['localStorage', 'sessionStorage'].map((name) => ({
+  name,
+  message: 'Declare the value with lib/storedStore.ts.',
+}));
+
+const restrictWindow = (globals) => ({
+  'no-restricted-globals': ['error', ...globals],
+  'no-restricted-properties': [
+    'error',
+    ...globals.map(({ name, message }) => ({ object: 'window', property: name, message })),
+  ],
+});
+
 /** The repository root, with glob metacharacters escaped. */
 const ROOT_GLOB = fileURLToPath(new URL('..', import.meta.url))
   .replaceAll(sep, '/')
@@ -257,13 +271,12 @@ export default defineConfig({
     {
       files: ['src/ui/**/*.{ts,tsx}', 'src/main.tsx'],
       excludeFiles: ['src/ui/app/router/browserHistory.ts'],
-      rules: {
-        'no-restricted-globals': ['error', { name: 'history', message: 'Use app.router.' }],
-        'no-restricted-properties': [
-          'error',
-          { object: 'window', property: 'history', message: 'Use app.router.' },
-        ],
-      },
+      rules: restrictWindow(ROUTER_ONLY),
+    },
+    {
+      files: ['src/ui/**/*.{ts,tsx}', 'src/main.tsx'],
+      excludeFiles: ['src/ui/app/router/browserHistory.ts', ...TESTS],
+      rules: restrictWindow([...ROUTER_ONLY, ...RAW_STORAGE]),
     },
     { files: ['src/cli/**'], rules: { 'no-console': 'off' } },
     {

@@ -149,6 +149,14 @@ const otherCases: Case[] = [
       importStore(`ui/features/present/${name}.ts`, null),
     ];
   }),
+  ['ui/lib/browserStorage.ts', 'export const a = 1;', null],
+  ['ui/lib/storedStore.ts', `import { a } from './browserStorage';`, null],
+  ['ui/app/backup/raw.ts', `import { a } from '../../lib/browserStorage';`, null],
+  [
+    'ui/pages/code/raw.ts',
+    `import { a } from '../../lib/browserStorage';`,
+    'ui-storage-is-declared',
+  ],
   ['ui/state/stores/hook.ts', `import { a } from 'react';`, 'ui-stores-without-react'],
   ['ui/app/sheet.css', '', null],
   ['export/styled.ts', `import css from '../ui/app/sheet.css?raw';`, 'imports-export'],

@@ -257,3 +257,13 @@ export const useA = (a: number, f: (a: number) => void) => {
     expect(getViolatedRules(free)).toEqual([]);
   });
 });
+
+const rawStorage = ['localStorage', 'window.sessionStorage'].map((area) =>
+  addSnippet('ui/features/stage', `export const x = ${area}.getItem('a');`),
+);
+it('rejects raw storage in the page', () => {
+  expect(rawStorage.map(getViolatedRules)).toEqual([
+    [GLOBALS],
+    ['eslint(no-restricted-properties)'],
+  ]);
+});

@@ -1,4 +1,7 @@
-/** Tests Back up my work. `releasedStorage.json` was dumped from a browser that had used a build of 821f5d89. */
+/**
+ * Tests Back up my work, and that released work opens. `work-0.5.json` was dumped from a browser that had used a build
+ * of 821f5d89, and `work-0.6.json` from one of 146164487, with the backup and the progress link that it gave.
+ */
 import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright/test';
 import { expectNoAxeViolations } from '../support/axeChecks';
@@ -16,7 +19,8 @@ import { SharePage } from '../support/sharePageObject';
 
 test.use({ ...PAUSED, isolatedContext: true, viewport: { width: 1366, height: 768 } });
 
-const readReleased = (): Promise<string> => readFile('e2e/support/releasedStorage.json', 'utf8');
+const readReleased = (version = '0.5'): Promise<string> =>
+  readFile(`e2e/support/work-${version}.json`, 'utf8');
 
 /** Leaves the app, and replaces all that the browser has stored. */
 async function replaceStorage(page: Page, dump = '{"local":{},"grading":[]}'): Promise<void> {
@@ -40,25 +44,27 @@ async function replaceStorage(page: Page, dump = '{"local":{},"grading":[]}'): P
 
 async function downloadBackup(conclave: ConclavePage): Promise<string> {
   await new CommandPalettePage(conclave).run('backup', /^Back up my work/);
-  await expect(conclave.dialog).toContainText("contains students' data");
+  await expect(conclave.dialog).toContainText("Grading has your students' names");
   const { text } = await downloadFile(conclave.button('Download backup'));
   await conclave.closeDialog();
   return text;
 }
 
-async function expectReleasedWork(conclave: ConclavePage): Promise<void> {
+async function expectReleasedWork(
+  conclave: ConclavePage,
+  code = 'Math.min(...node.all)',
+): Promise<void> {
   const { page } = conclave;
   const teach = await new TeachPage(conclave).open();
   await expect(teach.drafts).toHaveText([/^Week 5/]);
-  await expect(new MyScenarios(conclave).rows).toHaveText([/^Week 6 demo Raft/]);
+  await expect(new MyScenarios(conclave).rows).toHaveText([/^Week 6 demo (Raft|Bully)/]);
   const grading = new GradingPage(conclave);
   await grading.open();
   await expect(grading.rows).toHaveText([/Student/, /Zoë s1.*0\.5/, /Bob s2.*No submission/]);
   await grading.showDetails('Zoë');
   await expect(grading.main.getByLabel('Note')).toHaveValue('Half for the method');
-  await expect((await new LearnPage(conclave).open()).nextCard).toContainText('Bully');
   await conclave.goToPage('Code');
-  await expect(page.locator('.cm-content')).toContainText('Math.min(...node.all)');
+  await expect(page.locator('.cm-content')).toContainText(code);
   const { grading: entries } = JSON.parse(await readReleased());
   await dropFile(page, JSON.parse(entries.at(-1)[1]));
   const homework = new HomeworkPage(page);
@@ -79,26 +85,31 @@ test(
     for (const [key, text] of Object.entries(JSON.parse(released).local))
       if (!/^conclave\.(work|programLanguage)$/.test(key))
         expect(items[key.replace('conclave.', '')], key).toBe(text);
+    await expect((await new LearnPage(conclave).open()).nextCard).toContainText('Bully');
     await expectReleasedWork(conclave);
 
     await replaceStorage(page);
     conclave = await openRun(page);
     await new TeachPage(conclave).open();
     await chooseFile(conclave.button('Open file'), backup, 'backup.json');
-    await expect(conclave.dialog).toContainText(/New to this browser.*Week 6 demo.*students' data/);
+    await expect(conclave.dialog).toContainText(
+      /New to this browser.*Week 6 demo.*students' names/,
+    );
     await expectNoAxeViolations(page, 'restoring a backup');
     await conclave.button('Restore').click();
     await expect(conclave.notices).toContainText('The backup has been restored.');
     expect(JSON.parse(await downloadBackup(conclave))).toEqual(JSON.parse(backup));
+    await expect((await new LearnPage(conclave).open()).nextCard).toContainText('Bully');
     await expectReleasedWork(conclave);
 
     await test.step('Share opens a backup, and a changed mark is replaced only on request', async () => {
       await replaceStorage(page, released.replaceAll('Half for the method', 'Changed since'));
       conclave = await openRun(page);
       await new SharePage(conclave).openFile(Buffer.from(backup), 'backup.json');
-      await expect(conclave.dialog).toContainText(/Different in the backup.*Grading/);
-      await expect(conclave.button('Restore')).toBeHidden();
-      await conclave.dialog.getByLabel("use the backup's version").check();
+      const conflict = conclave.dialog.getByRole('group', { name: /Week 5.*Zoë/ });
+      await expect(conflict.getByLabel(/^This browser.*Changed since/)).toBeChecked();
+      await expectNoAxeViolations(page, 'a conflict');
+      await conflict.getByLabel(/^Backup.*Half for the method/).check();
       await conclave.button('Restore').click();
       await expect(conclave.notices).toContainText('The backup has been restored.');
       expect(await downloadBackup(conclave)).toContain('Half for the method');
@@ -107,7 +118,7 @@ test(
 );
 
 test(
-  'Teach warns of storage that may be deleted, and a bad backup changes nothing',
+  'Teach warns of storage that may be deleted, and a backup can leave out all students’ data',
   FULL,
   async ({ page }) => {
     await replaceStorage(page, await readReleased());
@@ -122,18 +133,20 @@ test(
     await expect(conclave.button('Download backup')).toBeVisible();
     await expectNoAxeViolations(page, 'Back up my work');
     await conclave.dialog.getByLabel('Include grading').uncheck();
+    await expect(conclave.dialog).toContainText(/Zoë \(s1\).*name and ID of each student/);
+    await conclave.dialog.getByLabel('Include answers to homework').uncheck();
     const { text } = await downloadFile(conclave.button('Download backup'));
     expect(text).toContain('Week 6 demo');
-    expect(text).not.toMatch(/Half for the method|roster|uploads/);
+    expect(text).not.toMatch(/Half for the method|roster|uploads|Zoë|\bs1\b/);
     await conclave.closeDialog();
 
     const readStorage = (): Promise<object> =>
       page.evaluate(() => Object.fromEntries(Object.entries(localStorage)));
     const before = await readStorage();
-    await dropFile(page, JSON.parse(text.replaceAll('Week 6', 'Week 7')));
-    await expect(conclave.dialog).toContainText(/This backup is damaged.*Nothing has been changed/);
+    await dropFile(page, { conclaveBackup: 2 });
+    await expect(conclave.dialog).toContainText(/has version 2.*Nothing has been changed/);
     await chooseFile(conclave.button('Restore a backup'), text, 'backup.json');
-    await expect(conclave.dialog).toContainText('already has everything');
+    await expect(conclave.dialog).toContainText('adds nothing');
     await conclave.closeDialog();
     expect(await readStorage()).toEqual(before);
 
@@ -142,5 +155,73 @@ test(
     await new TeachPage(conclave).open();
     await expect(page.getByText('A backup is one file')).toBeVisible();
     await expect(warning).toBeHidden();
+  },
+);
+
+test('the storage, the backup and the progress link of 0.6 open whole', FULL, async ({ page }) => {
+  const released = await readReleased('0.6');
+  const { backup, progressLink } = JSON.parse(released);
+  const expectProgress = async (conclave: ConclavePage): Promise<LearnPage> => {
+    const learn = await new LearnPage(conclave).open();
+    await expect(learn.unit('Bully')).toContainText('1 of 2 correct');
+    await learn.openUnit('Ring');
+    await expect(
+      learn.main.getByRole('link', { name: /^Lab.*Ring election.*(passed|done|completed)/i }),
+    ).toBeVisible();
+    return learn;
+  };
+  const expectEverything = async (conclave: ConclavePage): Promise<void> => {
+    const learn = await expectProgress(conclave);
+    await expect(learn.activity(/^Puzzles/)).toContainText('2 of 9 solved');
+    await expectReleasedWork(conclave, '// Week 7');
+  };
+  await replaceStorage(page, released);
+  await expectEverything(await openRun(page));
+
+  await replaceStorage(page);
+  const conclave = await openRun(page);
+  await dropFile(page, JSON.parse(backup));
+  await conclave.button('Restore').click();
+  await expect(conclave.notices).toContainText('The backup has been restored.');
+  await expectEverything(conclave);
+
+  await replaceStorage(page);
+  await page.goto(`./${progressLink}`);
+  await conclave.button('Add progress').click();
+  await expectProgress(conclave);
+});
+
+test(
+  'a damaged backup gives its intact items, an older demo as a copy, and the reason for a failure',
+  FULL,
+  async ({ page }) => {
+    const released = await readReleased('0.6');
+    await replaceStorage(page, released);
+    const backup = await downloadBackup(await openRun(page));
+    const { local } = JSON.parse(released);
+    const key = Object.keys(local).find((one) => one.startsWith('conclave.scenario.'))!;
+    const later = local[key].replace('":1}}', '":2}}').replace('"say":"', '"say":"Overwritten. ');
+    await replaceStorage(page, JSON.stringify({ local: { [key]: later }, grading: [] }));
+    const conclave = await openRun(page);
+    await conclave.goToPage('Teach');
+    await chooseFile(
+      conclave.button('Open file'),
+      backup.replace('Week 7', 'Week "'),
+      'backup.json',
+    );
+    await expect(conclave.dialog).toContainText(/1 item is left out.*Programs/);
+    await expect(conclave.dialog.getByLabel(/^Week 6 demo \(version of /)).toBeChecked();
+    await page.evaluate(() => {
+      IDBObjectStore.prototype.put = () => {
+        throw new DOMException('', 'QuotaExceededError');
+      };
+    });
+    await conclave.button('Restore').click();
+    await expect(conclave.dialog.getByRole('alert')).toContainText('no room for the submissions');
+    await conclave.dialog.getByLabel('Include grading').uncheck();
+    await conclave.button('Restore').click();
+    await expect(new MyScenarios(conclave).rows).toHaveText([/^Week 6 demo/, /^Week 6 demo/]);
+    await expect(new MyScenarios(conclave).rows.filter({ hasText: 'version of' })).toHaveCount(1);
+    await expect(new TeachPage(conclave).drafts).toHaveText([/^Week 5/]);
   },
 );

@@ -1,10 +1,7 @@
 /**
  * All access to browser storage. Any access can throw (private windows, blocked sites, embedded
  * frames), which callers see as empty or full storage.
- * Declare a new value with `createStoredStore`, which follows these rules for you.
- * All tabs share local storage, so reread a value before you write it, and write only what this tab
- * changed. Save the user's work through `unsavedWork.ts`, and check `hasTemporaryStorage()` before
- * a text says that work is saved.
+ * Features use `storedStore.ts` instead. Check `hasTemporaryStorage()` before a text says that work is saved.
  */
 import { isScormPackage } from './detectHosting';
 import { getNavigationType } from './navigationType';

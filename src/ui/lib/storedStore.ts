@@ -4,8 +4,8 @@
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { createStore } from 'zustand/vanilla';
-import type { ValueDeclaration } from './backupRule';
-import type { SessionKey, StorageKey } from './browserStorage';
+import type { BackupRule, ValueDeclaration } from './backupRule';
+import type { DeviceKey, SessionKey, WorkKey } from './browserStorage';
 import {
   listLocalStorage,
   readLocalStorage,
@@ -28,9 +28,12 @@ import {
 
 type Place =
   | { readonly lifetime: 'tab'; readonly key: SessionKey }
-  | { readonly lifetime: 'browser'; readonly key: StorageKey };
+  | { readonly lifetime: 'browser'; readonly key: DeviceKey };
 
-type Declaration<T> = Place &
+type Declaration<T> = (
+  | Place
+  | { readonly lifetime: 'browser'; readonly key: WorkKey; readonly backup: BackupRule<T> }
+) &
   ValueDeclaration<T> & {
     /** The value while nothing is stored, or if it is damaged. */
     readonly initial: T;
@@ -153,7 +156,7 @@ export function createStoredFamily<T>(
   const { key } = declaration;
   return {
     declaration,
-    at: (id) => createStoredStore({ ...declaration, key: (key + id) as never }),
+    at: (id) => createStoredStore({ ...declaration, key: key + id } as Declaration<T>),
     ids: () => [...new Set([...listLocalStorage(key), ...listUnsavedWork(key)])],
     watch: (listener) => watchOtherTabs(key, listener),
   };

@@ -8,8 +8,6 @@ import {
   listSessionStorage,
   readSessionStorage,
   removeSessionStorage,
-  requestPersistentStorage,
-  writeLocalStorage,
   writeSessionStorage,
 } from './browserStorage';
 
@@ -44,15 +42,6 @@ export function holdUnsavedWork(key: WorkKey, text: string, isOnlyCopy: boolean)
 export function discardUnsavedWork(key: WorkKey): void {
   inMemory.delete(key);
   removeSessionStorage(`unsaved.${key}`);
-}
-
-/** Writes to local storage. If that fails, holds the work in this tab and returns false. */
-export function saveOrHoldWork(key: StorageKey, text: string, isOnlyCopy: boolean): boolean {
-  if (isOnlyCopy) requestPersistentStorage();
-  const isSaved = writeLocalStorage(key, text);
-  if (isSaved) discardUnsavedWork(key);
-  else holdUnsavedWork(key, text, isOnlyCopy);
-  return isSaved;
 }
 
 /** Call when the user has downloaded or copied the work. */

@@ -23,7 +23,8 @@ export const courseSiteTexts = {
   'site.password': 'Remove the user name and password, or every link would contain them.',
   'site.moodlePage':
     'This page of Moodle does not open Conclave. Enter the link of the File resource, which contains mod/resource/view.php, or the URL of your site.',
-  'site.notStored': 'The browser could not save this choice, so it lasts only until you reload.',
+  'site.notStored':
+    'The browser could not save this choice, so it lasts only until you close this tab.',
   'site.submission': 'You can still hand this one in, because it contains your answers.',
   'site.qr': 'QR code',
   'site.qrLabel': 'QR code of the link',

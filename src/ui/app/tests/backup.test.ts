@@ -69,7 +69,7 @@ describe('the file', () => {
 
   const read = async (file: Blob) => {
     const result = await readBackup(file);
-    if (!result.ok) throw new Error(result.problems[0].problem);
+    if (!result.ok) throw new Error(result.problems[0]!.problem);
     return result.value;
   };
 
@@ -179,15 +179,15 @@ describe('restoring', () => {
     ['intact', 'damaged', draft({ x: 1 }, 'other')],
   ])('offers a demo that is %s as a copy, under a name of its own', (_, own, offered) => {
     const { copies, after } = restore({ 'scenario.a': own }, { 'scenario.a': offered });
-    const [[key, copy]] = copies;
+    const [key, copy] = [...copies][0]!;
     expect([...after.values()]).toEqual([own, copy]);
     expect(nameItem(key, copies)).toMatch(/^Demo \(version of May 1\d, 2026, /);
-    expect(JSON.parse(copy.split('\n')[1])).toEqual({
+    expect(JSON.parse(copy.split('\n')[1]!)).toEqual({
       name: nameItem(key, copies),
       comment: 'other',
     });
     const [stored, backup] = [own, offered].map((text) => toItems({ 'scenario.a': text }));
-    expect(planRestore(stored, backup, new Map([[key, 'own']])).writes.size).toBe(0);
+    expect(planRestore(stored!, backup!, new Map([[key, 'own']])).writes.size).toBe(0);
   });
 
   it('shows both answers of each conflict, suggests the later one, and keeps what the user picks', () => {
@@ -210,7 +210,7 @@ describe('restoring', () => {
       ['Count', '4', '5', 'offered'],
       ['Rounds', '2', '3', 'own'],
     ]);
-    const { writes } = planRestore(stored, backup, new Map([[conflicts[1].id, 'offered']]));
+    const { writes } = planRestore(stored, backup, new Map([[conflicts[1]!.id, 'offered']]));
     expect(writes.get(key)).toBe(backup.get(key));
   });
 

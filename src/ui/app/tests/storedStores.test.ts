@@ -24,6 +24,8 @@ import { practiceStore } from '../../state/stores/practiceStore';
 import { resultsStore } from '../../state/review/questionResults';
 import { ownHomeworkStore } from '../../state/stores/ownHomework';
 import { completedFlags, passedFlags } from '../../state/catalog/achievements';
+import { storedPrograms } from '../../state/programs/storedPrograms';
+import { recordedVariants } from '../../features/lesson-editor/drafts/storedVariants';
 
 const browser = installFakeBrowser();
 
@@ -111,6 +113,12 @@ const EXAMPLES: Record<string, ReturnType<typeof example>> = {
   ownHomework: example(ownHomeworkStore, ['Week 1'], ['Week 2', 'Week 3']),
   keptScenes: example(keptScenesStore, ['a'], ['b']),
   gradedVersions: example(gradedVersionsStore, [VERSION], [{ ...VERSION, title: 'B' }]),
+  program: example(
+    storedPrograms.at('a'),
+    { name: 'a.js', source: '1', editedAt: 1 },
+    { name: 'a.js', source: '2', editedAt: 2 },
+  ),
+  variants: example(recordedVariants.at('a\nb'), '0'.repeat(256), '1'.repeat(256)),
   unsharedScenes: example(unsharedScenesStore, ['a'], ['b']),
   completed: example(completedFlags.at('lesson.raft'), true, true),
   passed: example(passedFlags.at('bully'), true, true),

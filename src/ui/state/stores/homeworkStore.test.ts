@@ -4,7 +4,7 @@ import type { Lesson, LoadedLessonScene } from '../../../lessons';
 import type { Command } from '../../../engine/protocol';
 import { CURRENT_REVISION } from '../../../scenario/versions/formerReleases';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
-import type { TaskAttempt } from './homeworkStore';
+import type { TaskAttempt } from './storedHomework';
 import {
   findSavedWork,
   findStudentProfile,

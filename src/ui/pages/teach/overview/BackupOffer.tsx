@@ -3,8 +3,11 @@ import { Download } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { ActionButton } from '../../../features/actions/ActionButton';
-import { listLocalStorage } from '../../../lib/browserStorage';
+import { browserDraftStorage } from '../../../features/lesson-editor/drafts/browserDraftStorage';
 import { useAsyncValue } from '../../../lib/useAsyncValue';
+import { scenarioStorage } from '../../../state/drafts/scenarioStorage';
+import { storedPrograms } from '../../../state/programs/storedPrograms';
+import { storedMarks } from '../grading/storedMarks';
 
 /** `navigator.storage` is missing on plain HTTP, and rejects where storage is blocked. */
 const isStoragePersistent = async (): Promise<boolean> =>
@@ -12,8 +15,8 @@ const isStoragePersistent = async (): Promise<boolean> =>
   false;
 
 const hasMaterial = (): boolean =>
-  ['scenario.', 'lesson.', 'program.', 'marks.'].some(
-    (start) => listLocalStorage(start).length > 0,
+  [scenarioStorage, browserDraftStorage, storedPrograms, storedMarks].some(
+    (stored) => stored.ids().length > 0,
   );
 
 export function BackupOffer(): ReactNode {
