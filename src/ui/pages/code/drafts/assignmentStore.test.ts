@@ -138,3 +138,18 @@ it("a backup's other code gets its own name, and opens only if the student has n
   editSource('');
   expect(leaveAndReturn()).toContain('restored');
 });
+
+it('a file keeps its draft when it is renamed or revised, and a namesake gets its own', () => {
+  const open = (lab: object): string => {
+    openAssignment(resolveAssignment(JSON.stringify(lab))!, 'javascript');
+    return getDraft().source;
+  };
+  const own = 'export default { /* for the file */ };';
+  const renamed = { ...BULLY.assignment, title: 'Lab 2' };
+  expect(open({ ...renamed, title: 'Lab 1' })).not.toBe(MINE);
+  editSource(own);
+  expect(open(renamed)).toBe(own);
+  const ring = resolveAssignment('ring')!.assignment;
+  expect(open({ ...ring, title: 'Lab 2' })).toBe(findStarter(ring, 'javascript'));
+  expect(open({ ...renamed, description: 'Reworded', tests: renamed.tests.slice(1) })).toBe(own);
+});

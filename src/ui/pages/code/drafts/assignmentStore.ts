@@ -34,7 +34,7 @@ import { programLabs, selectedLabStore } from '../../../state/programs/assignmen
 import { markAsLatest } from '../../../state/stores/latestActivity';
 
 export interface AssignmentChoice {
-  /** A built-in ID, or a file's title with a prefix, so that a revised file keeps its draft. */
+  /** A built-in ID, or a file's title with a prefix. */
   readonly key: string;
   /** What is stored: a built-in ID, or the text of a file. */
   readonly reference: string;
@@ -143,6 +143,20 @@ function classifyDraft(choice: AssignmentChoice, draft: Draft): (typeof CONTENTS
   return recognizeLanguage(source) === null || hasExampleName(draft) ? 'otherText' : 'ownCode';
 }
 
+/** A file has no ID. A revision keeps its title and its task or most of its tests' names, and a renamed file all but its title. */
+function isSameLab({ key, assignment }: AssignmentChoice, other: AssignmentChoice | null): boolean {
+  if (other === null) return false;
+  const { description, tests, title } = other.assignment;
+  if (key !== other.key) {
+    const isBuiltIn = [key, other.key].some((one) => ASSIGNMENT_IDS.includes(one));
+    return (
+      !isBuiltIn && JSON.stringify({ ...assignment, title }) === JSON.stringify(other.assignment)
+    );
+  }
+  const kept = tests.filter(({ name }) => assignment.tests.some((one) => one.name === name));
+  return description === assignment.description || 2 * kept.length > tests.length;
+}
+
 /**
  * Returns the draft with the user's code that was last open in this tab, or else the latest one.
  * Without `language`, that may be in any language that is allowed.
@@ -151,8 +165,8 @@ export function findAssignmentDraft(
   choice: AssignmentChoice,
   language?: ProgramLanguage,
 ): Draft | undefined {
-  const drafts = listDraftsByUse().filter(
-    (draft) => resolveAssignment(draft.assignment)?.key === choice.key,
+  const drafts = listDraftsByUse().filter((draft) =>
+    isSameLab(choice, resolveAssignment(draft.assignment)),
   );
   return CONTENTS.flatMap((content) => {
     const allowed =
