@@ -6,7 +6,7 @@ import { getActivityDocument, readActivityText } from '../../../../assignments/a
 import { ASSIGNMENT_IDS, findAssignment } from '../../../../assignments/assignmentCatalog';
 import type { Assignment } from '../../../../assignments/types';
 import type { Lesson } from '../../../../lessons';
-import { omitTeacherNotes } from '../../../../lessons/omitTeacherNotes';
+import { createStudentsCopy } from '../../../../lessons/studentsCopy';
 import { copyLesson } from '../../../features/lesson-editor/drafts/copyLesson';
 import { renameDraft } from '../../../features/lesson-editor/drafts/draftEdits';
 import type { LessonDraft } from '../../../features/lesson-editor/drafts/lessonDraft';
@@ -77,7 +77,7 @@ describe.each([
     const corrected = { ...homework, scenes: createHomework(4, 6).scenes };
     const renamed = renameInEditor(corrected, 'Bully');
     expect(countGradings(homework, { ...homework, title: 'Sheet 3' })).toBe(1);
-    expect(countGradings(homework, corrected, renamed, omitTeacherNotes(renamed), homework)).toBe(
+    expect(countGradings(homework, corrected, renamed, createStudentsCopy(renamed), homework)).toBe(
       1,
     );
   });
