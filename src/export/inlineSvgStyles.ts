@@ -19,6 +19,7 @@ import stepsCss from '../styles/stepDiagram.css?raw';
 import figureCss from '../styles/stepFigure.css?raw';
 import stripCss from '../styles/leaderBar.css?raw';
 import themeCss from '../styles/theme.css?raw';
+import timelineCss from '../styles/timeline.css?raw';
 import { getChildElements } from './svgTree';
 
 export type ExportTheme = 'paper' | 'night';
@@ -72,6 +73,7 @@ const STYLE_SHEETS = [
   stripCss,
   batchCss,
   stepsCss,
+  timelineCss,
 ];
 
 const isRule = ({ type }: Styled): boolean => type === 'rule';

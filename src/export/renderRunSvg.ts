@@ -2,7 +2,7 @@
  * Exports the cluster view, leader bar, timeline or steps of a run at its playhead as SVG. The same run
  * always gives identical bytes.
  */
-import { getElectionWindow } from '../drawing/timeline/timeWindow';
+import { getTimelineWindow } from '../drawing/timeline/timeWindow';
 import type { TimeWindow } from '../drawing/timeline/timeWindow';
 import type { RunView } from '../session/types';
 import { addBugLabel } from './bugLabel';
@@ -55,7 +55,7 @@ const DEFAULT_SIZE = { width: 800, height: 480 } as const;
 const DEFAULT_STAGE_OPTIONS: StageExportOptions = { messages: 'focus', positions: {} };
 
 function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
-  const { subject, wide, look, size = DEFAULT_SIZE } = options;
+  const { subject, wide, size = DEFAULT_SIZE } = options;
   const formatter = createExportTextFormatter(run);
   switch (subject) {
     case 'stage': {
@@ -87,8 +87,8 @@ function drawView(run: RunView, options: ImageExportOptions): SvgDrawing {
         : drawing;
     }
     case 'timeline': {
-      const window = options.window ?? getElectionWindow(run);
-      return drawTimeline(run, formatter, look, wide ? SLIDE_VIEWBOX_SIZE : size, window);
+      const window = options.window ?? getTimelineWindow(run);
+      return drawTimeline(run, formatter, wide ? SLIDE_VIEWBOX_SIZE : size, window, wide);
     }
     case 'steps':
       return drawSteps(run, formatter, selectSteps(run, options.steps ?? {}, wide), wide);

@@ -12,6 +12,7 @@ import { createExportTextFormatter } from '../../export/exportTextFormatter';
 import { formatNarratedLog } from '../../export/narratedLog';
 import { stripControlCharacters } from '../output/terminalFormatting';
 import { EXPORTABLE_VIEWS, renderRunSvg } from '../../export/renderRunSvg';
+import type { ImageExportOptions } from '../../export/renderRunSvg';
 import { renderBareFigureSvg } from '../../export/solution/bareFigure';
 import { renderSolutionHtml } from '../../export/solution/solutionDocument';
 import { solveExercise } from '../../export/solution/workedSolution';
@@ -147,7 +148,12 @@ function parseTimeRange(
   );
 }
 
-const toTimeWindow = ({ fromUs, toUs }: ExportTimeRange) => ({ fromUs, spanUs: toUs - fromUs });
+/** Without `--from` and `--to`, the timeline chooses its range as it does on the page. */
+function requestWindow(session: Session, options: Options): Pick<ImageExportOptions, 'window'> {
+  if (options['from'] === undefined && options['to'] === undefined) return {};
+  const { fromUs, toUs } = parseTimeRange(session, options);
+  return { window: { fromUs, spanUs: toUs - fromUs } };
+}
 
 /** Rejects output formats other than SVG, and explains how to convert the file. */
 function rejectRasterFormat(out: string): void {
@@ -265,7 +271,7 @@ export async function runSvgExportCommand(args: CliArgs, io: CliIo): Promise<Exi
     },
     ...(subject === 'steps'
       ? { steps: requestSteps(session, args, io) }
-      : { window: toTimeWindow(parseTimeRange(session, options)) }),
+      : requestWindow(session, options)),
   });
   await writeDocument(svg, out, io);
   return code;

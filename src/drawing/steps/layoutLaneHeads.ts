@@ -27,7 +27,7 @@ const NAMED_LANE_INTERVAL = 10;
 const measure = (text: string): number => estimateTextWidth(text, MIN_FONT_PX, true);
 
 /** Keeps the end of a name if its number is there, and otherwise its start. */
-function shorten(name: string, width: number): string {
+export function shortenName(name: string, width: number): string {
   if (measure(name) <= width) return name;
   const keep = (count: number): string =>
     /\d$/.test(name) ? `…${name.slice(-count)}` : `${name.slice(0, count)}…`;
@@ -54,6 +54,6 @@ export function layoutLaneHeads(
     if (lane % interval !== 0) return [];
     const disc = hasDiscs ? { width: Math.max(height, measure(node) + 8), height } : null;
     const [x, status] = [getLaneX(pitch, lane), readLaneStatus(run, node, events)];
-    return [{ node, text: shorten(node, room), x, status, disc, isTurned }];
+    return [{ node, text: shortenName(node, room), x, status, disc, isTurned }];
   });
 }

@@ -1,9 +1,9 @@
 /** Lays out the lifelines of a diagram of steps, and the partitions between them. */
 import type { NodeId } from '../../engine/protocol';
+import { hasPrimary } from '../../measure/clusterStatus';
 import { getStatusAfter } from '../../measure/statusHistory';
 import { getRunHistory } from '../../narration/runHistoryIndex';
 import type { RunView } from '../../session/types';
-import { getNodeStatus } from '../timeline/nodeStatusHistory';
 import type { Lane, LaneStatus, PartitionMark, PlacedRow } from './diagramTypes';
 
 const MARGIN = { left: 12, right: 4 };
@@ -13,24 +13,28 @@ export const getLanePitch = (width: number, lanes: number): number =>
 
 export const getLaneX = (pitch: number, lane: number): number => MARGIN.left + pitch * (lane + 0.5);
 
-/** Returns a node's status after `events` events. */
-export function readLaneStatus(run: RunView, node: NodeId, events: number): LaneStatus {
+/** Returns a node's status after `events` events, whether or not it is paused. */
+export function readLaneRole(run: RunView, node: NodeId, events: number): LaneStatus {
   const history = getRunHistory(run);
-  const { up, paused, role, belief } = history.node(node);
-  if (paused.after(events)) return 'paused';
+  const { up, role, belief } = history.node(node);
   const { working, conflicting, stale } = getStatusAfter(run.statusChanges, events);
   if (stale.includes(node)) return 'claims';
   if (working === node || conflicting.includes(node)) return 'leads';
-  return getNodeStatus(run, node, {
-    up: up.after(events),
-    role: role.after(events),
-    belief: belief.after(events).leader,
-    leaderships: history.leaderships.after(events).filter((one) => one.node === node).length,
-  });
+  if (!up.after(events)) return 'down';
+  const glyph = run.algorithm.presentation.roles[role.after(events)]?.glyph;
+  // A lock's holder leads, and the master that grants the lock is only a server.
+  if (glyph === 'keeps') return 'plain';
+  const isEstablished = history.leaderships.after(events).some((one) => one.node === node);
+  if (isEstablished || (glyph === 'crown' && hasPrimary(run))) return 'leads';
+  if (belief.after(events).leader === node || glyph === 'crown') return 'claims';
+  return glyph === 'hand' || glyph === 'electing' ? 'stands' : 'plain';
 }
 
+export const readLaneStatus = (run: RunView, node: NodeId, events: number): LaneStatus =>
+  getRunHistory(run).node(node).paused.after(events) ? 'paused' : readLaneRole(run, node, events);
+
 /** Reads a value above, at and below each row, and returns the stretches in which it stays the same. */
-function listSpans<T>(
+export function listSpans<T>(
   rows: readonly PlacedRow[],
   height: number,
   read: (events: number) => T,

@@ -1,226 +1,187 @@
-/**
- * Builds the shapes to draw in the timeline for a range of time. The result is a pure function of
- * the run and the display settings.
- */
+/** Builds the timeline's display list for a time range. It shows nothing that has not been simulated. */
 import { ticks } from 'd3';
-import type { SentMessageRecord } from '../../engine/protocol';
-import type { RunView } from '../../session/types';
-import {
-  KEY_EVENT_KINDS,
-  EVENT_SYMBOL_STYLES,
-  isEventSymbolAlwaysShown,
-} from '../../narration/key-events/keyEvent';
+import type { EventKind } from '../../engine/protocol';
+import { EVENT_SYMBOL_STYLES } from '../../narration/key-events/keyEvent';
 import { getKeyEvents } from '../../narration/key-events/keyEventList';
-import { countSentUntil } from '../../narration/key-events/notableEvents';
-import { formatMessageLabel } from '../../narration/formatMessageName';
-import { countMessagesByBin, getHistogramBinLevel } from './messageHistogram';
-import { estimateTextWidth } from '../fontMetrics';
-import { buildTimelineMessageLines } from './messageLine';
-import { NodeStatusHistory } from './nodeStatusHistory';
-import type {
-  NodeTrafficHistogram,
-  TimelineKeyEventMark,
-  TimelineEventDot,
-  TimelineEventDotKind,
-  TimelineScene,
-  TimelineViewOptions,
-  TimelinePlotArea,
-  NodeStatusSpanMark,
-} from './types';
-import { placeTimelineMessageLabels } from './messageLabels';
-import { placeTimelineNodeNames, placeTimelineTermLabels } from './laneLabels';
-import { getSentMessageAppearance } from '../messages/messageAppearance';
+import { getRunHistory } from '../../narration/runHistoryIndex';
+import type { RunView } from '../../session/types';
+import { MIN_FONT_PX, estimateTextWidth } from '../fontMetrics';
+import { getKeyEventMarkers } from '../leader-bar/keyEventMarkers';
+import { shortenName } from '../steps/layoutLaneHeads';
+import { layoutPartitions, listSpans, readLaneRole } from '../steps/layoutLanes';
+import { layoutArrows, layoutTraffic } from './layoutMessages';
+import { layoutTimeoutBars } from './layoutTimeoutBars';
+import { listTimeouts } from './listTimeouts';
+import { placeLabels } from './placeLabels';
+import type { TimeWindow } from './timeWindow';
+import type { TimelineDot, TimelineLine, TimelineMarks, TimelinePlot } from './types';
+import type { TimelineScene, TimelineText, TimelineWording } from './types';
 
-/**
- * If more messages than this are visible, the timeline shows histograms instead of one line per
- * message.
- */
-export const MAX_TIMELINE_MESSAGE_LINES = 4000;
-const MAX_EVENT_DOTS = 6000;
-const MIN_SPAN_PX = 3;
-const MIN_MARKER_GAP_PX = 10;
-/** Width of an event marker on the timeline. */
-const MARKER_WIDTH_PX = 13;
-const MAX_MARKER_SHIFT_PX = 40;
-/** Left margin of the timeline, which holds the node names. */
-const LEFT_PX = 72;
-const LEFT_NARROW_PX = 52;
-const NARROW_PX = 640;
-const RIGHT_PX = 12;
-const TOP_PX = 26;
-const BOTTOM_PX = 24;
-const TICK_SPACING_PX = 96;
+/** The symbols of key events are above the plot, and the axis is below it. */
+export const TIMELINE_MARGIN = { top: 36, right: 24, bottom: 28, left: 28 };
+const NAME_WIDTH = { min: 52, max: 170 };
+const TICK_SPACING = 110;
+const SYMBOL_WIDTH = 14;
+/** A symbol moves at most this far to get clear of earlier ones. */
+const MAX_SYMBOL_SHIFT = 40;
+const MAX_DOTS = 2000;
 
-function computeTimelinePlotArea(
-  { width, height, window }: TimelineViewOptions,
-  lanes: number,
-): TimelinePlotArea {
-  const bottom = Math.max(TOP_PX + 20, height - BOTTOM_PX);
-  const left = width < NARROW_PX ? LEFT_NARROW_PX : LEFT_PX;
-  const right = Math.max(left + 20, width - RIGHT_PX);
-  const rowPx = (bottom - TOP_PX) / Math.max(1, lanes);
-  return { width, height, left, top: TOP_PX, right, bottom, rowPx, window };
-}
-
-export function timeToTimelineX({ left, right, window }: TimelinePlotArea, us: number): number {
-  return left + ((us - window.fromUs) / window.spanUs) * (right - left);
-}
-
-export function timelineLaneToY({ top, rowPx }: TimelinePlotArea, lane: number): number {
-  return top + (lane + 0.5) * rowPx;
-}
-
-export function buildTimelineScene(run: RunView, view: TimelineViewOptions): TimelineScene {
-  const { ids } = run.world;
-  const history = new NodeStatusHistory(run);
-  const plot = computeTimelinePlotArea(view, ids.length);
-  const shown = getVisibleMessages(run, plot);
-  const isDense = shown === null;
-  const lines = isDense ? [] : buildTimelineMessageLines(run, plot, shown);
-  const spans = buildStatusSpans(run, history, plot);
-  const dots = isDense ? [] : buildEventDots(run, plot);
-  const { words: messageLabels, room } = placeTimelineMessageLabels(lines, plot, ({ sent, kind }) =>
-    formatMessageLabel(
-      kind.face.carries === undefined ? kind : getSentMessageAppearance(run, sent),
-    ),
-  );
-  const words = [...messageLabels, ...placeTimelineTermLabels(history, run, plot, view, room)];
-  const rows = ids.map((_, lane) => timelineLaneToY(plot, lane));
-  return {
-    plot,
-    lines,
-    bands: isDense ? buildHistograms(run, plot) : [],
-    dots,
-    spans,
-    marks: buildKeyEventMarks(run, plot),
-    words,
-    names: placeTimelineNodeNames(history, run, rows, plot, view),
-    ticks: buildAxisTicks(plot, view),
-    playheadX: timeToTimelineX(plot, run.playhead.us),
-  };
-}
-
-/** Returns the messages to draw as lines, in send order, or null if there are too many. */
-function getVisibleMessages(
-  run: RunView,
-  { window }: TimelinePlotArea,
-): readonly SentMessageRecord[] | null {
-  const found: SentMessageRecord[] = [];
-  const end = countSentUntil(run, window.fromUs + window.spanUs);
-  for (let sent = 0; sent < end; sent++) {
-    const message = run.trace.sent(sent);
-    const { from, to, endedBy, endedUs } = message;
-    if (from === to || (endedBy >= 0 && endedUs < window.fromUs)) continue;
-    if (found.push(message) > MAX_TIMELINE_MESSAGE_LINES) return null;
-  }
-  return found;
-}
-
-const DOT_KIND_BY_EVENT: { readonly [kind: string]: TimelineEventDotKind } = {
+const DOT_KINDS: { readonly [kind in EventKind]?: TimelineDot['kind'] } = {
   timer: 'timer',
   written: 'written',
   start: 'start',
   restart: 'start',
-  request: 'asked',
-  act: 'asked',
+  request: 'request',
+  act: 'request',
 };
 
-function buildEventDots(run: RunView, plot: TimelinePlotArea): readonly TimelineEventDot[] {
-  const { trace } = run;
-  const first = trace.countAt(plot.window.fromUs - 1);
-  const last = trace.countAt(plot.window.fromUs + plot.window.spanUs);
-  if (last - first > MAX_EVENT_DOTS) return [];
-  const dots: TimelineEventDot[] = [];
-  for (let event = first; event < last; event++) {
-    const kind = DOT_KIND_BY_EVENT[trace.kind(event)];
+function createPlot(run: RunView, window: TimeWindow, width: number, height: number): TimelinePlot {
+  // A loop within one instant has no length.
+  const [fromUs, spanUs] = [window.fromUs, window.spanUs || 1000];
+  const { ids } = run.world;
+  const widths = ids.map((node) => estimateTextWidth(node, MIN_FONT_PX, true));
+  const x = TIMELINE_MARGIN.left + Math.min(NAME_WIDTH.max, Math.max(NAME_WIDTH.min, ...widths));
+  const y = TIMELINE_MARGIN.top;
+  const [w, h] = [width - x - TIMELINE_MARGIN.right, height - y - TIMELINE_MARGIN.bottom];
+  // The last lane needs room for its bars.
+  const pitch = h / (ids.length + 0.1);
+  const getX = (us: number): number => x + ((us - fromUs) / spanUs) * w;
+  const getY = (node: string): number => y + (ids.indexOf(node) + 0.35) * pitch;
+  return { x, y, w, h, fromUs, toUs: fromUs + spanUs, pitch, getX, getY };
+}
+
+function createVertical(
+  kind: TimelineLine['kind'],
+  x: number,
+  y1: number,
+  y2: number,
+): TimelineLine {
+  return { kind, from: { x, y: y1 }, to: { x, y: y2 } };
+}
+
+function layoutLanes(
+  run: RunView,
+  { fromUs, toUs, getX, getY }: TimelinePlot,
+): Pick<TimelineMarks, 'lanes' | 'partitions'> & { readonly pauses: readonly TimelineLine[] } {
+  const history = getRunHistory(run);
+  const [first, until] = [run.trace.countAt(fromUs), run.trace.countAt(toUs)];
+  const changes = [...history.factsIn(first, until), ...run.statusChanges]
+    .filter(({ us }) => us > fromUs && us <= toUs)
+    .map(({ us }) => us);
+  const rows = [...new Set([fromUs, ...changes.sort((a, b) => a - b)])].map((us) => {
+    const [count, y] = [run.trace.countAt(us), getX(us)];
+    return { first: count, until: count, events: [], top: y, y, bottom: y };
+  });
+  const end = getX(Math.max(fromUs, Math.min(toUs, run.frontier.us)));
+  const lanes = run.world.ids.map((node) => ({
+    node,
+    x: getY(node),
+    spans: listSpans(rows, end, (events) => readLaneRole(run, node, events)),
+  }));
+  const pauses = lanes.flatMap(({ node, x: y }) =>
+    listSpans(rows, end, (events) => history.node(node).paused.after(events))
+      .filter(({ status }) => status)
+      .map(({ y1, y2 }): TimelineLine => ({
+        kind: 'paused',
+        from: { x: y1, y },
+        to: { x: y2, y },
+      })),
+  );
+  return { lanes, pauses, partitions: layoutPartitions(run, lanes, rows, end) };
+}
+
+/** If the lanes are too close for every name, leaders and nodes that are down come first. */
+function layoutNames(run: RunView, { x, getY }: TimelinePlot): readonly TimelineText[] {
+  const all = run.world.ids.map((node): TimelineText => {
+    const role = readLaneRole(run, node, run.playhead.event);
+    const kind = role === 'leads' ? 'leader' : role === 'down' ? 'down' : 'name';
+    return { kind, text: shortenName(node, NAME_WIDTH.max), x: x - 12, y: getY(node) };
+  });
+  const names: TimelineText[] = [];
+  for (const kind of ['leader', 'down', 'name'])
+    for (const name of all)
+      if (name.kind === kind && names.every(({ y }) => Math.abs(y - name.y) >= MIN_FONT_PX))
+        names.push(name);
+  return names;
+}
+
+function layoutKeyEvents(
+  run: RunView,
+  plot: TimelinePlot,
+): Pick<TimelineMarks, 'symbols' | 'lines'> {
+  const symbols: TimelineMarks['symbols'][number][] = [];
+  const lines: TimelineLine[] = [];
+  const keyEvents = getKeyEvents(run).all;
+  let freeX = -Infinity;
+  for (const [at, { us, kind, always }] of getKeyEventMarkers(run).entries()) {
+    const x = plot.getX(us);
+    if (us < plot.fromUs || us > plot.toUs || (!always && x < freeX)) continue;
+    const symbolX = freeX - x > MAX_SYMBOL_SHIFT ? x : Math.max(x, freeX);
+    freeX = Math.max(freeX, symbolX + SYMBOL_WIDTH);
+    const look = EVENT_SYMBOL_STYLES[kind];
+    symbols.push({ kind, look, x: symbolX, y: plot.y - 14 });
+    const ys = keyEvents[at]!.nodes.filter((node) => run.world.ids.includes(node)).map(plot.getY);
+    if (kind === 'crash' || kind === 'repair' || kind === 'fault')
+      symbols.push(...ys.map((y) => ({ kind, look, x, y })));
+    const isSevere = kind === 'violation' || kind === 'crash' || kind === 'partition';
+    const bottom = kind === 'partition' || ys.length === 0 ? plot.y + plot.h : Math.max(...ys);
+    if (isSevere || (kind !== 'other' && ys.length > 0))
+      lines.push(createVertical(isSevere ? 'fault' : 'guide', x, plot.y - 6, bottom));
+  }
+  return { symbols, lines };
+}
+
+function layoutDots({ trace, world }: RunView, plot: TimelinePlot): readonly TimelineDot[] {
+  const dots: TimelineDot[] = [];
+  const until = trace.countAt(plot.toUs);
+  for (let event = trace.countAt(plot.fromUs - 1); event < until; event++) {
+    const kind = DOT_KINDS[trace.kind(event)];
     if (kind === undefined) continue;
-    const y = timelineLaneToY(plot, trace.actorOf(event));
-    dots.push({ x: timeToTimelineX(plot, trace.timeUs(event)), y, kind });
+    const [x, y] = [plot.getX(trace.timeUs(event)), plot.getY(world.ids[trace.actorOf(event)]!)];
+    if (dots.push({ kind, x, y }) > MAX_DOTS) return [];
   }
   return dots;
 }
 
-function buildStatusSpans(
+export function buildTimelineScene(
   run: RunView,
-  spans: NodeStatusHistory,
-  plot: TimelinePlotArea,
-): readonly NodeStatusSpanMark[] {
-  const { fromUs, spanUs } = plot.window;
-  const marks: NodeStatusSpanMark[] = [];
-  run.world.ids.forEach((id, lane) => {
-    const y = timelineLaneToY(plot, lane);
-    spans.visit(
-      id,
-      fromUs,
-      fromUs + spanUs,
-      run.frontier.us,
-      ({ fromUs: at, look, paused }, to) => {
-        const x1 = Math.max(plot.left - 4, timeToTimelineX(plot, at));
-        const least = look === 'leads' || look === 'claims' ? MIN_SPAN_PX : 0;
-        const x2 = Math.min(plot.right + RIGHT_PX, Math.max(x1 + least, timeToTimelineX(plot, to)));
-        if (x2 > x1) marks.push({ x1, x2, y, look, paused });
-      },
-    );
+  window: TimeWindow,
+  { width, height }: { readonly width: number; readonly height: number },
+  wording: TimelineWording,
+): TimelineScene {
+  const plot = createPlot(run, window, width, height);
+  const { fromUs, toUs, getX } = plot;
+  const bottom = plot.y + plot.h;
+  const times = ticks(fromUs, toUs, Math.floor(plot.w / TICK_SPACING));
+  const axis = times.map((us): TimelineText => {
+    const text = wording.fineAxis(us, (times[1] ?? toUs) - times[0]!, times.at(-1)!);
+    const x = Math.min(getX(us), width - 2 - estimateTextWidth(text, MIN_FONT_PX) / 2);
+    return { kind: 'tick', text, x, y: bottom + 14 };
   });
-  return marks;
-}
-
-/**
- * Builds the key event markers. Faults, elections and violations always get one. Minor events are
- * skipped if they are too close to the previous marker.
- */
-function buildKeyEventMarks(run: RunView, plot: TimelinePlotArea): readonly TimelineKeyEventMark[] {
-  const found: TimelineKeyEventMark[] = [];
-  let lastX = -Infinity;
-  let freeFrom = -Infinity;
-  for (const keyEvent of getKeyEvents(run).all) {
-    const { us, kind, nodes } = keyEvent;
-    if (us < plot.window.fromUs || us > plot.window.fromUs + plot.window.spanUs) continue;
-    const x = timeToTimelineX(plot, us);
-    if (!isEventSymbolAlwaysShown(keyEvent) && x - lastX < MIN_MARKER_GAP_PX) continue;
-    lastX = x;
-    const signX = freeFrom - x > MAX_MARKER_SHIFT_PX ? x : Math.max(x, freeFrom);
-    freeFrom = signX + MARKER_WIDTH_PX;
-    const ys = nodes
-      .map((id) => run.world.ids.indexOf(id))
-      .filter((lane) => lane >= 0)
-      .map((lane) => timelineLaneToY(plot, lane));
-    const { symbol } = KEY_EVENT_KINDS[kind];
-    const look = EVENT_SYMBOL_STYLES[symbol];
-    found.push({ x, signX, sign: symbol, look, ys });
-  }
-  return found;
-}
-
-function buildHistograms(run: RunView, plot: TimelinePlotArea): NodeTrafficHistogram[] {
-  const { window, left, right } = plot;
-  const minBinPx = run.world.ids.length > 15 ? 4 : 2;
-  const binUs = 1 << getHistogramBinLevel(window.spanUs, right - left, minBinPx);
-  const { fromUs, counts } = countMessagesByBin(run, window, binUs);
-  const maxCount = Math.max(1, ...counts.map((ofLane) => Math.max(...ofLane)));
-  const x = timeToTimelineX(plot, fromUs);
-  return counts.map((ofLane, lane) => ({
-    y: timelineLaneToY(plot, lane),
-    binPx: timeToTimelineX(plot, fromUs + binUs) - x,
-    x,
-    heights: Float32Array.from(ofLane, (count) => Math.sqrt(count / maxCount)),
-  }));
-}
-
-/** Returns round tick times, spaced so that their labels never overlap. */
-function buildAxisTicks(plot: TimelinePlotArea, view: TimelineViewOptions): TimelineScene['ticks'] {
-  const { fromUs, spanUs } = plot.window;
-  const wanted = Math.max(2, Math.floor((plot.right - plot.left) / TICK_SPACING_PX));
-  const at = ticks(fromUs / 1000, (fromUs + spanUs) / 1000, wanted);
-  const stepUs = at.length > 1 ? ((at[1] as number) - (at[0] as number)) * 1000 : spanUs;
-  let freeFrom = plot.left - 12;
-  return at.flatMap((ms) => {
-    const us = Math.round(ms * 1000);
-    const text = view.axis(us, stepUs, (at.at(-1) ?? ms) * 1000);
-    const x = timeToTimelineX(plot, us);
-    const half = estimateTextWidth(text, 13) / 2;
-    if (x - half < freeFrom || x + half > plot.width - 2) return [];
-    freeFrom = x + half + 8;
-    return [{ x, text }];
-  });
+  const { lanes, pauses, partitions } = layoutLanes(run, plot);
+  const fitting = layoutArrows(run, plot);
+  const arrows = fitting ?? [];
+  const timeouts = layoutTimeoutBars(run, listTimeouts(run, fromUs, toUs), arrows, plot, wording);
+  const labels = placeLabels(run, plot, { ...timeouts, arrows }, wording);
+  const keyEvents = layoutKeyEvents(run, plot);
+  const { us } = run.playhead;
+  return {
+    plot,
+    lanes,
+    partitions,
+    bars: timeouts.bars,
+    arrows,
+    lines: [
+      ...times.map((time) => createVertical('grid', getX(time), plot.y, bottom + 4)),
+      ...(fitting === null ? layoutTraffic(run, plot) : []),
+      ...keyEvents.lines,
+      ...pauses,
+      ...timeouts.lines,
+      ...labels.lines,
+      ...(us >= fromUs && us <= toUs ? [createVertical('playhead', getX(us), plot.y, bottom)] : []),
+    ],
+    dots: fitting === null ? [] : layoutDots(run, plot),
+    symbols: keyEvents.symbols,
+    texts: [...layoutNames(run, plot), ...axis, ...timeouts.texts, ...labels.texts],
+  };
 }

@@ -1,10 +1,13 @@
 /** The time ranges that exports show by default: the election at the playhead. */
+import { extent } from 'd3';
 import type { Micros } from '../../engine/protocol';
 import { getKeyEvents } from '../../narration/key-events/keyEventList';
 import type { KeyEventKind } from '../../narration/key-events/keyEvent';
 import { findCause } from '../../narration/outcomes/findElection';
 import type { RunView } from '../../session/types';
 import { ROUND_US, hasRounds } from '../../narration/rounds/rounds';
+import { listTimeouts } from './listTimeouts';
+import type { Timeout } from './listTimeouts';
 
 export interface TimeWindow {
   readonly fromUs: Micros;
@@ -101,9 +104,36 @@ export function getElectionWindow(run: RunView): TimeWindow {
   // Show extra time before the end if no earlier key event was found, as can happen with a lock
   // service. This leaves room for a few round trips.
   const leadUs = (firstAction === undefined ? 6 : 2) * delayUs;
+  const firstUs = isWaitShort ? fromUs : actionUs - leadUs;
+  // Under textbook timing, no reply is late, and the usual shortest window would be ten rounds.
+  if (hasRounds(run) && endUs !== null)
+    return { fromUs: Math.max(0, firstUs), spanUs: endUs + ROUND_US - Math.max(0, firstUs) };
   return frameElection(
     run,
-    isWaitShort ? fromUs : actionUs - leadUs,
+    firstUs,
     endUs === null ? null : endUs + DELAYS_AFTER_ELECTION * delayUs,
   );
+}
+
+/**
+ * Widens the election's window to show the race of timeouts. It grows by at most its own length on each
+ * side, so that the messages stay readable, unless a timeout wins against longer or shorter ones.
+ */
+export function getTimelineWindow(run: RunView): TimeWindow {
+  const { fromUs, spanUs } = getElectionWindow(run);
+  const toUs = fromUs + spanUs;
+  const race = listTimeouts(run, fromUs, toUs).filter(({ isInRace }) => isInRace);
+  const getLength = ({ setUs, dueUs }: Timeout): Micros => dueUs - setUs;
+  const winner = race.find(
+    (one) =>
+      one.isFirst &&
+      race.some((other) => other.name === one.name && getLength(other) !== getLength(one)),
+  );
+  const reachUs = Math.max(spanUs, winner ? 1.5 * getLength(winner) : 0);
+  const marginUs = (MARGIN_FRACTION * reachUs) / 2;
+  const times = race
+    .flatMap(({ setUs, dueUs }) => [Math.max(0, setUs - marginUs), dueUs + marginUs])
+    .filter((us) => us >= fromUs - reachUs && us <= toUs + reachUs);
+  const [firstUs = fromUs, lastUs = toUs] = extent([fromUs, toUs, ...times]);
+  return { fromUs: firstUs, spanUs: lastUs - firstUs };
 }

@@ -1,5 +1,25 @@
 /** English texts for the exported timeline (a space-time diagram). */
 export const timelineTexts = {
-  'timeline.region': 'Timeline (space-time diagram)',
-  'timeline.attempt': '{{word}} {{attempt}}',
+  'timeline.description':
+    'A space-time diagram with a lane for each node. Time runs to the right, and each timeout is a bar.',
+  'timeline.earlier': 'Earlier, at {{time}}: {{text}}',
+  'timeline.expired': 'timeout expires',
+  'timeline.forced': 'forced',
+  'timeline.running': 'timeout that has not fired',
+  'timeline.routine': 'other timeout',
+  'timeline.paused': 'paused',
+  'timeline.traffic': 'messages sent (too many for arrows)',
+  'timeline.playhead': 'playhead at {{time}}',
+  'timeline.faint': 'routine message',
+  'timeline.flying': 'in flight',
+  'timeline.waiting': 'waits in the inbox',
+  'timeline.lost': 'lost',
+  'timeline.cut': 'link down',
+  'timeline.crashed': 'receiver down',
+  'timeline.blocked': 'blocked',
+  'timeline.byHand': 'dropped manually',
+  'timeline.timer': 'timer fires',
+  'timeline.written': 'disk write',
+  'timeline.start': 'node starts',
+  'timeline.request': 'request or action',
 } as const;
