@@ -1,16 +1,16 @@
 /** Tests which draft a lab reopens. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { findStarter } from '../../../../assignments/assignmentLanguages';
-import { planRestore } from '../../../app/backup/planRestore';
-import { installFakeBrowser } from '../../../lib/testing/fakeBrowser';
-import type { App } from '../../../state/context/appContext';
+import { findStarter } from '../../../assignments/assignmentLanguages';
+import { planRestore } from '../backup/planRestore';
+import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
+import type { App } from '../../state/context/appContext';
 import {
   canAdoptCode,
   openAssignment,
   resolveAssignment,
   selectAssignment,
   startFromStarter,
-} from './assignmentStore';
+} from '../../pages/code/drafts/assignmentStore';
 import {
   draftStore,
   editSource,
@@ -18,7 +18,7 @@ import {
   openExample,
   selectDraft,
   updateDraft,
-} from './draftStore';
+} from '../../pages/code/drafts/draftStore';
 
 const browser = installFakeBrowser();
 const BULLY = resolveAssignment('bully')!;
@@ -100,7 +100,7 @@ it("a tab keeps its draft after another tab's fork", () => {
 
 it('switching the language with an empty editor opens the code in that language', async () => {
   // Its imports need a window.
-  const { switchLanguage } = await import('../actions/switchLanguage');
+  const { switchLanguage } = await import('../../pages/code/actions/switchLanguage');
   openAssignment(BULLY, 'python');
   editSource('');
   switchLanguage({} as App, 'javascript');
