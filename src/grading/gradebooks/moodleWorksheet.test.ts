@@ -49,6 +49,7 @@ describe.each([ENGLISH, GERMAN])('worksheet %#', (header) => {
     ['an empty row', '', ''],
     ['its own row', '8.57', OURS],
     ['its own row, with entities', '8,57', ESCAPED],
+    ['its own row, with decomposed accents', '8.57', OURS.normalize('NFD')],
     ['its own row, in a course without decimals', '9', OURS],
     ['its own comment, whose grade Moodle refused', '', OURS],
     ['full points from 0.6', '20.00', 'Points: 7 of 7.'],

@@ -6,7 +6,7 @@ const MARK = / ?\[Conclave (\w+)\]$/;
 
 /** Leaves out what Moodle and spreadsheets change on the way: entities, quotes and spaces. */
 const normalize = (text: string): string =>
-  text.replace(/&(?:amp;)*(?:(?:lt|gt|quot|nbsp|#0?39);)?|[<>"'\s]/g, '');
+  text.normalize().replace(/&(?:amp;)*(?:(?:lt|gt|quot|nbsp|#0?39);)?|[<>"'\s]/g, '');
 
 const computeChecksum = (text: string): string => hashText(normalize(text)).toString(36);
 

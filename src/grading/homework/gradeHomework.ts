@@ -54,18 +54,19 @@ function checkLesson(item: ReceivedItem, title: string, instance: StudentInstanc
   return { ...item, submission: null, problem, claimedId: submission.studentId };
 }
 
-/**
- * The latest submission counts, but never another student's in place of the student's own. A student's
- * clock may be wrong, so it decides only between submissions that the LMS's times do not put in order.
- */
-function chooseAttempt(attempts: readonly Attempt[]): Attempt | null {
+/** Drops the attempts that the LMS dates earlier, and another student's if the student sent their own. */
+function listLatestAttempts(attempts: readonly Attempt[]): Attempt[] {
   const own = attempts.filter(({ owner }) => owner === undefined);
   const candidates = own.length > 0 ? own : attempts;
   const latest = findLatestTime(candidates.map(({ sender }) => sender?.sentAt));
+  return candidates.filter(({ sender }) => (sender?.sentAt ?? latest) === latest);
+}
+
+/** A student's clock may be wrong, so it decides only what the LMS's times leave open. */
+function chooseAttempt(attempts: readonly Attempt[]): Attempt | null {
   const getTime = ({ submission }: Attempt): number => submission.createdAtMs ?? 0;
   return (
-    candidates
-      .filter(({ sender }) => (sender?.sentAt ?? latest) === latest)
+    listLatestAttempts(attempts)
       .toSorted((a, b) => getTime(a) - getTime(b))
       .at(-1) ?? null
   );
@@ -85,6 +86,9 @@ function describeUnassigned(item: AssignedItem): string {
 
 function listNotes({ attempts, counted }: StudentWork, items: readonly AssignedItem[]): string[] {
   const count = new Set(attempts.map(({ link }) => link)).size;
+  const isByClock =
+    counted?.sender?.kind === 'account' &&
+    listLatestAttempts(attempts).some(({ link }) => link !== counted.link);
   // Next to a submission, a file without a link is just a comment or a drawing.
   const problems = items.filter(
     ({ problem, link }) => problem && (counted === null || link !== ''),
@@ -93,6 +97,9 @@ function listNotes({ attempts, counted }: StudentWork, items: readonly AssignedI
     ...noteGroup(counted?.sender),
     ...(count > 1
       ? [`Sent ${count} submissions. The latest with the student's own ID counts.`]
+      : []),
+    ...(isByClock
+      ? ["No readable time in the download tells which is later, so the student's clock decided."]
       : []),
     ...new Set(problems.map(describeProblem)),
   ];

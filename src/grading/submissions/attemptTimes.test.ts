@@ -77,6 +77,15 @@ describe('homework', () => {
   });
 
   it.each([
+    ['2026-12-01 08:05', []],
+    ['01/12/2026 08:05', [expect.stringContaining("the student's clock decided")]],
+  ])('says whether the student’s clock decided, given %s', async (time, notes) => {
+    const content = `ID number,Submitted,Response\nz3100,2026-11-30 23:50,${first}\nz3100,${time},${second}`;
+    const { students } = await gradeAtOnce(lesson, [{ path: 'quiz.csv', content }]);
+    expect(students[0]!.notes.slice(1)).toEqual(notes);
+  });
+
+  it.each([
     ['files of one upload', `${MOODLE}/a.txt`, `${MOODLE}/b.txt`, MONDAY],
     ['online text', `${MOODLE}/a.txt`, 'Zoë Ek_31_assignsubmission_onlinetext/a.html', TUESDAY],
     ['Canvas', 'ekzoe_31_900_a.txt', 'ekzoe_31_901_b.txt', TUESDAY],
