@@ -162,10 +162,11 @@ describe('the URL', () => {
     const { app, urls } = await openTab();
     const homework = { ...(JSON.parse(LESSON) as object), mode: 'homework' };
     const link = await createLessonLink(JSON.stringify(homework));
+    const students = await createLessonLink(JSON.stringify({ ...homework, forStudents: true }));
     for (const [text, url] of [
       [`Due on Friday: https://example.org/${link}.`, link],
       ['Read https://example.org/#learn=bully, please.', '#learn=bully'],
-      [JSON.stringify(homework).replace('"until"', '"notes":"Secret","until"'), link],
+      [JSON.stringify(homework).replace('"until"', '"notes":"Secret","until"'), students],
     ] as const) {
       await openScenarioOrLessonFile(app, new File([text], 'mail.txt'));
       await settle();
