@@ -92,7 +92,10 @@ test(
 
     await comparison.exit.click();
     await expect(conclave.nodes).toHaveCount(5);
-    await expect(conclave.node(raft), 'the actions are kept').toHaveAccessibleName(/crashed/);
+    await expect(
+      conclave.nodes.and(page.getByLabel(/crashed/)),
+      'this tab has the run from before',
+    ).toHaveCount(0);
     await expect.poll(() => conclave.getLinkInUrl()?.beside).toBeUndefined();
   },
 );
