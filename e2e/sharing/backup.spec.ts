@@ -163,16 +163,14 @@ test('the storage, the backup and the progress link of 0.6 open whole', FULL, as
   const { backup, progressLink } = JSON.parse(released);
   const expectProgress = async (conclave: ConclavePage): Promise<LearnPage> => {
     const learn = await new LearnPage(conclave).open();
-    await expect(learn.unit('Bully')).toContainText('1 of 2 correct');
-    await learn.openUnit('Ring');
-    await expect(
-      learn.main.getByRole('link', { name: /^Lab.*Ring election.*(passed|done|completed)/i }),
-    ).toBeVisible();
+    await expect(learn.unit('Bully')).toContainText(/1 of 8 correct 1\smissed/);
     return learn;
   };
   const expectEverything = async (conclave: ConclavePage): Promise<void> => {
     const learn = await expectProgress(conclave);
     await expect(learn.activity(/^Puzzles/)).toContainText('2 of 9 solved');
+    await learn.openUnit('3 Ring');
+    await expect(learn.activity(/^Lab.*Ring election.*done$/)).toBeVisible();
     await expectReleasedWork(conclave, '// Week 7');
   };
   await replaceStorage(page, released);
@@ -188,6 +186,7 @@ test('the storage, the backup and the progress link of 0.6 open whole', FULL, as
   await replaceStorage(page);
   await page.goto(`./${progressLink}`);
   await conclave.button('Add progress').click();
+  // The links of 0.6 had no puzzles and no labs.
   await expectProgress(conclave);
 });
 
