@@ -237,7 +237,7 @@ it.each([
   }
 });
 
-// Release 821f5d89 wrote the links and found the steps, so never update them.
+// Releases 821f5d89 and 146164487 (0.6) wrote the links and found the steps, so never update them.
 it.each(RELEASED_LINKS)(
   'a released link keeps each comment at its step: $name',
   async ({ link, steps }) => {

@@ -12,6 +12,7 @@ import { getNodeTerm } from './inferStatus';
 import { getElectionLayer, listEmbeddedProtocols, listOwnLayers } from './nodeKinds';
 import { createParamSpecs, createParamTexts, inferPeriods } from './params';
 import {
+  buildActions,
   buildCaptionFunctions,
   buildCaptionTexts,
   buildImportances,
@@ -131,6 +132,7 @@ export function buildPresentation(definition: LayeredDefinition): Presentation {
     ...about,
     ...inferred?.hooks,
     ...hooks,
+    actions: { ...buildActions(rules), ...hooks.actions },
     importances: { ...buildImportances(rules), ...hooks.importances },
     unlisted: { ...buildUnlisted(rules), ...hooks.unlisted },
     texts: {

@@ -23,6 +23,7 @@ import type { NodeList } from './nodeKinds';
 import { createParamResolver, createParamSpecs, createParamTexts } from './params';
 import type { ParamDefinitions } from './params';
 import {
+  buildActions,
   buildCaptionFunctions,
   buildCaptionTexts,
   buildImportances,
@@ -50,6 +51,8 @@ export interface WorkloadPresentationOptions
   readonly onWaking?: Method<[state: LayerState, world: WorldView], string | null>;
   readonly getCaptionValues?: CommonCaptionValuesGetter;
   readonly texts: Texts;
+  /** For the rows among `texts`. */
+  readonly actions?: WorkloadPresentation['actions'];
 }
 
 /** Every layer needs `manualStatus`, because only the election may report who leads. */
@@ -110,6 +113,7 @@ function buildPresentation({
     ...styles,
     // The algorithm's badge cannot read the state of a workload's node.
     kinds: mapValues(styles.kinds, (style) => ({ badge: () => null, ...style })),
+    actions: { ...prefixKeys(buildActions(rules)), ...hooks.actions },
     importances: prefixKeys(buildImportances(rules)),
     sentences: restrictToOwnSteps(captions),
     texts: {

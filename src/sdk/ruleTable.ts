@@ -19,6 +19,7 @@ import type {
   RuleConditionValues,
   Unlisted,
 } from '../engine/protocol';
+import { mapValues } from '../lib/collections/mapValues';
 import { formatPseudocodeValue } from './ruleConditionHelpers';
 
 /** The step in which a rule was applied, passed to functions that compute caption values. */
@@ -108,10 +109,10 @@ export interface RuleDefinition<S = object, P = object> {
    */
   readonly row?: ByVariant<string>;
   /**
-   * Is shown instead of `row`. The row decides which events share a step, so a variant that was
-   * released with another's row gets its own words here.
+   * Neighboring events share a step if they have the same action. By default, each `row` is an action of its own.
+   * `acceptValue(v)` also tells them apart by the value `v`. Comments are attached to steps, so a released action must stay.
    */
-  readonly wording?: ByVariant<string>;
+  readonly action?: ByVariant<string>;
   /**
    * Why the nodes do it, or with what result, in the notation of `row`: `whose log is longer`. The
    * caption of a merged step and of a round is the row and then the reason, which replaces the
@@ -291,6 +292,12 @@ function listByVariant<T extends string>(
 export const buildImportances = (table: RuleTable): Presentation['importances'] =>
   listByVariant(table, 'say', ({ importance }) => importance);
 
+/** A single action applies to all of its rule's rows. */
+export const buildActions = (table: RuleTable): Presentation['actions'] =>
+  listByVariant(table, 'row', ({ action, row }) =>
+    typeof action === 'string' && typeof row === 'object' ? mapValues(row, () => action) : action,
+  );
+
 export const buildUnlisted = (table: RuleTable): Presentation['unlisted'] =>
   listByVariant(table, 'say', ({ unlisted }) => unlisted);
 
@@ -298,7 +305,6 @@ export const buildUnlisted = (table: RuleTable): Presentation['unlisted'] =>
 export function buildCaptionTexts(table: RuleTable): { readonly [key: string]: string } {
   const texts = {
     ...listByVariant(table, 'row', ({ row }) => row),
-    ...listByVariant(table, 'wording', ({ wording }) => wording),
     ...listByVariant(table, 'reason', ({ reason }) => reason),
   };
   for (const [id, { caption }] of Object.entries(table)) {

@@ -93,6 +93,7 @@ function mergePresentations(
     waits: { ...presentation.waits, ...own.waits },
     sentences: mergeByRule(presentation.sentences, own.sentences, kinds),
     ...(own.supervision && { supervision: own.supervision }),
+    actions: { ...presentation.actions, ...own.actions },
     importances: { ...presentation.importances, ...own.importances },
     decorations: (state, world, node) => {
       const { kind, candidate } = world.node(node);

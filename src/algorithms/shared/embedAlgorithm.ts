@@ -84,6 +84,7 @@ export function embedAlgorithm(
       messages: { ...host.messages, ...prefixKeys(`${name}/`, messages) },
       routine: (message) => isRoutine(message) || host.routine(message),
       waits: { ...waits, ...host.waits },
+      actions: { ...prefixKeys(`${name}.`, own.actions), ...host.actions },
       sentences: { ...host.sentences, ...sentences },
       ...(own.logs && { logs: { ...own.logs, kind } }),
       texts: {

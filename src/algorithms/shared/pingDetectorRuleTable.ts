@@ -48,6 +48,7 @@ export function createPingRules(
       if: withWait('i is waiting for a PONG from the leader'),
       lines: ['on PONG from leader: cancel pingWait'],
       row: 'hear[s|] from {{peers}}',
+      action: 'hear',
       caption:
         '{{node, Node}} receives PONG from its coordinator, {{from, node}}, and remains a follower.',
     },

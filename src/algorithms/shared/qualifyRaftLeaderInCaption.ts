@@ -4,7 +4,7 @@
  * unchanged.
  */
 export function qualifyRaftLeaderInCaption(key: string, text: string): string {
-  return /^(?:say|row|wording|reason)\./.test(key)
+  return /^(?:say|row|reason)\./.test(key)
     ? text.replaceAll(/(?<!\{\{)\bleader/g, 'Raft leader')
     : text;
 }

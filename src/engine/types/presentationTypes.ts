@@ -348,6 +348,8 @@ export interface Presentation {
    * all are `minor`, a presentation stops at each message of the election.
    */
   readonly importances: { readonly [captionKey: string]: RuleImportance };
+  /** The actions that differ from their rows' keys, by those keys. See `RuleDefinition.action`. */
+  readonly actions: { readonly [rowKey: string]: string };
   /** By the same keys as `importances`, or `gets.TYPE` for a message that no rule captions. */
   readonly unlisted?: { readonly [captionKey: string]: Unlisted };
   /**

@@ -43,6 +43,7 @@ export interface WorkloadPresentation {
   readonly supervision?: NonNullable<Presentation['supervision']>;
   /** A presentation stops at these steps instead of the algorithm's. */
   readonly importances: Presentation['importances'];
+  readonly actions: Presentation['actions'];
   /**
    * Returns extra indicators to draw on a candidate node, beside those that the algorithm draws.
    */

@@ -4,7 +4,7 @@ import { getSentMessageAppearance } from '../../drawing/messages/messageAppearan
 import { findWorkingLeader } from '../../narration/cluster-status/workingLeader';
 import { getRoundEndUs, getRoundNumber, hasRounds } from '../../narration/rounds/rounds';
 import { findCommand } from '../../narration/steps/commandRows';
-import { formatActors, lowerNoun } from '../../narration/steps/formatActors';
+import { formatActors } from '../../narration/steps/formatActors';
 import { splitSubject } from '../../narration/steps/rowLabels';
 import { describeRow } from '../../narration/steps/rowText';
 import type { RunStep } from '../../narration/steps/stepList';
@@ -40,16 +40,21 @@ export function isActing(run: RunView, event: number): boolean {
 }
 
 /** A fault's picture no longer shows the crown, so its row says that it happens to the leader. */
-function nameLeader(run: RunView, events: readonly number[], row: string): string {
+function nameLeader(
+  run: RunView,
+  events: readonly number[],
+  row: string,
+  startsSentence: boolean,
+): string {
   const leader = findWorkingLeader(run, events[0]!);
   const isHit = (event: number): boolean => {
     const record = run.trace.kind(event) === 'command' ? findCommand(run, event) : undefined;
     return record?.outcome?.targets.includes(leader!) === true;
   };
   if (leader === null || !events.some(isHit)) return row;
-  const name = `${formatActors(run, [leader])} `;
+  const name = `${formatActors(run, [leader], startsSentence)} `;
   return row.startsWith(name) && !row.startsWith(`${name}and `)
-    ? `Leader ${leader} ${row.slice(name.length)}`
+    ? `${startsSentence ? 'Leader' : 'leader'} ${leader} ${row.slice(name.length)}`
     : row;
 }
 
@@ -76,19 +81,18 @@ export function describePanelStep(
   const keepsReason = (event: number, reason: string): boolean =>
     reason.startsWith('and ') &&
     new Set(listElectionSends(run, [event]).map(({ type }) => type)).size > 1;
-  return describeRow(run, { events }, { hasReasons: true, keepsReason }).flatMap(
+  const capitals = continuesSentence ? 0 : 1;
+  return describeRow(run, { events }, { hasReasons: true, keepsReason, capitals }).flatMap(
     ({ subject, predicate }, at, { length }) => {
-      const lower = (text: string): string =>
-        at > 0 || continuesSentence
-          ? lowerNoun(text).replace(/^(?:Leader|The|A) /, (word) => word.toLowerCase())
-          : text;
-      const names = toSubjectLine(subject).map((one) => ({ ...one, text: lower(one.text) }));
       const sends = length === 1 ? describeProgramSends(run, events) : '';
       const rest =
-        subject === '' ? lower(nameLeader(run, events, predicate)) : ` ${predicate}${sends}`;
-      return [...names, ...toPlainLine(at < length - 1 ? `${rest}; ` : rest)].filter(
-        ({ text }) => text !== '',
-      );
+        subject === ''
+          ? nameLeader(run, events, predicate, at < capitals)
+          : ` ${predicate}${sends}`;
+      return [
+        ...toSubjectLine(subject),
+        ...toPlainLine(at < length - 1 ? `${rest}; ` : rest),
+      ].filter(({ text }) => text !== '');
     },
   );
 }

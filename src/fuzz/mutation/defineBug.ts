@@ -14,6 +14,7 @@ import type {
 } from '../../engine/protocol';
 import { changeSpecialCase } from '../../sdk/changeSpecialCase';
 import {
+  buildActions,
   buildCaptionFunctions,
   buildCaptionTexts,
   buildPseudocode,
@@ -33,7 +34,7 @@ interface BugDefinition<S, P> extends Omit<BugDescription, 'rules' | 'variants'>
   readonly mutate: LayerMutation;
   /**
    * Changes to the rule table, by rule ID. A change with `lines` replaces the rule's pseudocode.
-   * The variants of a `row` are added to the correct rule's. A new `caption` drops the rule's `reason` and `wording`.
+   * The variants of a `row` are added to the correct rule's, with their own actions. A new `caption` drops the rule's `reason`.
    */
   readonly changes: { readonly [rule: string]: Partial<RuleDefinition<S, P>> };
   /** Replacements for the algorithm's texts that the bug makes untrue. */
@@ -88,9 +89,12 @@ export function createBugFactory<S, P>(target: BugTarget<S, P>) {
     for (const id of ids) changed[id] = { ...(table[id] as RuleDefinition<S, P>), ...changes[id] };
     const buggyTable: RuleTable = changed;
     const isStale = (key: string): boolean =>
-      /^(?:reason|wording)\./.test(key) && changes[key.split('.')[1]!]?.caption !== undefined;
+      key.startsWith('reason.') && changes[key.split('.')[1]!]?.caption !== undefined;
     const omitStale = (all: Texts): Texts =>
       Object.fromEntries(Object.entries(all).filter(([key]) => !isStale(key)));
+    const changedRows = Object.keys(buildCaptionTexts(changes as RuleTable)).filter((key) =>
+      key.startsWith('row.'),
+    );
     const description: BugDescription = {
       ...facts,
       rules: ids.filter((id) => changes[id]?.lines !== undefined),
@@ -113,6 +117,12 @@ export function createBugFactory<S, P>(target: BugTarget<S, P>) {
           sentences: {
             ...presentation.sentences,
             ...buildCaptionFunctions(buggyTable, getCaptionValues),
+          },
+          actions: {
+            ...presentation.actions,
+            ...buildActions(table),
+            ...Object.fromEntries(changedRows.map((key) => [key, key])),
+            ...buildActions(changes as RuleTable),
           },
           texts: {
             en: {

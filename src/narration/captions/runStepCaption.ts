@@ -4,7 +4,6 @@ import { restate } from '../../measure/sidePanels';
 import type { RunView } from '../../session/types';
 import type { KeyEvent } from '../key-events/keyEvent';
 import { HIGHLIGHT_PHRASE_KEY, getKeyEvents } from '../key-events/keyEventList';
-import { lowerNoun } from '../steps/formatActors';
 import { iterateNews } from '../steps/news';
 import { describeRow, formatRow, isRestartMove } from '../steps/rowText';
 import type { RowOptions } from '../steps/rowText';
@@ -63,7 +62,7 @@ export function summarizeStep(
   maxLength: number,
 ): string {
   const format = (options?: RowOptions): string =>
-    `${formatRow(describeRow(run, { events }, options)).replaceAll(/(?<=; )\w+ /g, lowerNoun)}.`;
+    `${formatRow(describeRow(run, { events }, { ...options, capitals: 1 }))}.`;
   const longer =
     run.trace.kind(events[0]!) === 'command'
       ? [events.map((event) => say(describeEvent(run, event))).join(' ')]

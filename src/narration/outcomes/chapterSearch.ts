@@ -83,8 +83,8 @@ function noteChangingLeaders(run: RunView, search: Search, nextUs: Micros): void
 function readStep(run: RunView, search: Search, event: number, isChange: boolean): void {
   const { trace, statusChanges } = run;
   const us = trace.timeUs(event);
-  const { template } = getRowClause(run, event);
-  if (isChange || !search.seen.has(template)) {
+  const { key } = getRowClause(run, event);
+  if (isChange || !search.seen.has(key)) {
     Object.assign(search, { newUs: us, loopUs: Infinity });
     search.retries.clear();
   }
@@ -103,7 +103,7 @@ function readStep(run: RunView, search: Search, event: number, isChange: boolean
     if (isRetry && countUp(search.retries, attempt()) === LOOP_REPEATS)
       search.loopUs = Math.min(search.loopUs, us);
   }
-  search.seen.add(template);
+  search.seen.add(key);
   search.stepUs = us;
 }
 

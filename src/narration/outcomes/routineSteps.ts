@@ -1,12 +1,13 @@
 /** Finds the routine traffic that follows an election, such as the first ping, and the steps that a rule leaves unlisted. */
+import { PLACEHOLDER } from '../../lib/textFormats';
 import { countChanges } from '../../measure/statusHistory';
 import type { RunView, TraceView } from '../../session/types';
 import { describeEvent } from '../captions/stepCaptions';
 import { hasRounds } from '../rounds/rounds';
 import { getRunHistory } from '../runHistoryIndex';
 import { createEventCache } from '../steps/eventCache';
+import { getRowClause } from '../steps/rowClause';
 import { findStepName, getImportance, listKeyPrefixes } from '../steps/ruleImportance';
-import { describeRow, formatRow } from '../steps/rowText';
 import { isHeadline } from '../steps/stepEvents';
 
 /** A longer exchange, such as a blocking query that is renewed forever, is read no further. */
@@ -34,7 +35,12 @@ function isRoutineExchange(run: RunView, causes: readonly number[]): boolean {
 /** The search for an earlier row passes at most this many notable events. */
 const MAX_SEARCHED_EVENTS = 200;
 
-const getRow = createEventCache((run, event) => formatRow(describeRow(run, { events: [event] })));
+/** What the event's node does, and to which nodes. */
+const identifyRow = createEventCache((run, event): string => {
+  const { key, template, values } = getRowClause(run, event);
+  const names = [...template.matchAll(PLACEHOLDER)].map(([, name]) => name!);
+  return JSON.stringify([key, ...names.map((name) => values[name])]);
+});
 
 /** True if the event's node has had the same row since the last command, and since its leader last changed. */
 function repeatsRow(run: RunView, event: number): boolean {
@@ -46,7 +52,7 @@ function repeatsRow(run: RunView, event: number): boolean {
     if (other < 0 || trace.kind(other) === 'command') return false;
     if (trace.actorOf(other) !== trace.actorOf(event)) continue;
     if (belief.after(other + 1).leader !== belief.after(event).leader) return false;
-    if (getRow(run, other) === getRow(run, event)) return true;
+    if (identifyRow(run, other) === identifyRow(run, event)) return true;
   }
   return false;
 }

@@ -9,7 +9,7 @@ import {
 } from '../../session/commands/describeCommand';
 import type { CommandRecord, RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
-import { formatActors, lowerNoun } from './formatActors';
+import { formatActors } from './formatActors';
 import { formatNodes } from './rowTemplate';
 
 function describePartition(run: RunView, event: number): string | undefined {
@@ -38,7 +38,11 @@ export function findCommand(run: RunView, event: number): CommandRecord | undefi
   };
 }
 
-function describeAlike(run: RunView, records: readonly CommandRecord[]): string {
+function describeAlike(
+  run: RunView,
+  records: readonly CommandRecord[],
+  startsSentence: boolean,
+): string {
   const record = records[0]!;
   const { command, outcome } = record;
   const isPartition = command.do === 'partition';
@@ -47,16 +51,19 @@ function describeAlike(run: RunView, records: readonly CommandRecord[]): string 
   const partition = isPartition ? describePartition(run, outcome.event) : undefined;
   if (partition !== undefined) return partition;
   const targets = [...new Set(records.flatMap((one) => one.outcome?.targets ?? []))];
-  return capitalizeCommand(
-    describeCommandOutcome(run, record, {
-      targets,
-      formatNodes: (nodes) => lowerNoun(formatActors(run, nodes)),
-    }),
-  );
+  const clause = describeCommandOutcome(run, record, {
+    targets,
+    formatNodes: (nodes) => formatActors(run, nodes, false),
+  });
+  return startsSentence ? capitalizeCommand(clause) : clause;
 }
 
 /** Commands that differ only in their nodes share a line: "n1 and n2 crash". */
-export function describeCommandRows(run: RunView, events: readonly number[]): readonly string[] {
+export function describeCommandRows(
+  run: RunView,
+  events: readonly number[],
+  startsSentence: (line: number) => boolean,
+): readonly string[] {
   const records = events
     .filter((event) => run.trace.kind(event) === 'command')
     .flatMap((event) => findCommand(run, event) ?? []);
@@ -64,5 +71,7 @@ export function describeCommandRows(run: RunView, events: readonly number[]): re
     'node' in record.command && record.outcome?.effect === 'done'
       ? describeCommandOutcome(run, record, { targets: [''] })
       : String(record.index);
-  return [...groupBy(records, getKey).values()].map((alike) => describeAlike(run, alike));
+  return [...groupBy(records, getKey).values()].map((alike, at) =>
+    describeAlike(run, alike, startsSentence(at)),
+  );
 }

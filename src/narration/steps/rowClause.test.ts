@@ -41,10 +41,7 @@ const captions = allTexts.flatMap((texts) =>
       key,
       caption,
       row: findRowTemplate(texts, key.replace(/_(?:one|other)$/, '')),
-      isReworded: !!findRowTemplate(texts, key.replace(/_(?:one|other)$/, ''), 'wording'),
-      additions: (['wording', 'reason'] as const)
-        .map((field) => findRowTemplate(texts, key.replace(/_(?:one|other)$/, ''), field))
-        .join(' '),
+      reason: findRowTemplate(texts, key.replace(/_(?:one|other)$/, ''), 'reason'),
     })),
 );
 
@@ -58,28 +55,22 @@ describe('row templates', () => {
   });
 
   // The captions' own tests check that these have values, also in cases that are too rare for the runs below.
-  it('use only the placeholders of their captions', () => {
-    const wrong = captions.filter(
-      ({ row, caption, isReworded }) =>
-        !isReworded &&
-        listNames(row).some((name) => !['peers', 'from', ...listNames(caption)].includes(name)),
-    );
-    expect([...new Set(wrong.map(({ key, row }) => `${key}: ${row}`))]).toEqual([]);
-  });
-
-  it('have wordings and reasons that use only the placeholders of their captions', () => {
-    const wrong = captions.filter(({ additions, caption }) =>
-      listNames(additions).some(
+  it('and reasons use only the placeholders of their captions', () => {
+    const wrong = captions.filter(({ row, reason, caption }) =>
+      listNames(`${row} ${reason}`).some(
         (name) => !['peers', 'former', 'from', ...listNames(caption)].includes(name),
       ),
     );
-    expect([...new Set(wrong.map(({ key, additions }) => `${key}: ${additions}`))]).toEqual([]);
+    expect([...new Set(wrong.map(({ key, row, reason }) => `${key}: ${row} ${reason}`))]).toEqual(
+      [],
+    );
   });
 
   it('have a summary for every value that is not a node, and no durations', () => {
     const wrong = captions.filter(
       ({ row = '' }) =>
-        /\{\{(?!peers)\w+}}/.test(row.replaceAll(/<[^|]*\|/g, '')) || /, (?!node)\w+}}/.test(row),
+        /\{\{(?!peers)\w+}}/.test(row.replaceAll(/\[.*?]/g, '').replaceAll(/<[^|]*\|/g, '')) ||
+        /, (?!node|last)\w+}}/.test(row),
     );
     expect(wrong).toEqual([]);
   });

@@ -1,5 +1,5 @@
 /** Says in a few words what one event's node does, and why, as its rule's `row` and `reason` have it. */
-import type { NodeId, Texts } from '../../engine/protocol';
+import type { NodeId, Presentation, Texts, TranslatablePhrase } from '../../engine/protocol';
 import { formatDuration } from '../../lib/textFormats';
 import type { RunView } from '../../session/types';
 import { describeEvent } from '../captions/stepCaptions';
@@ -10,8 +10,7 @@ import { getRunHistory } from '../runHistoryIndex';
 import { findCommand } from './commandRows';
 import { createEventCache } from './eventCache';
 import { getGeneralRow } from './generalRows';
-import type { GeneralRow } from './generalRows';
-import { getLineKey } from './rowTemplate';
+import type { Row } from './generalRows';
 import { listKeyPrefixes } from './ruleImportance';
 
 export interface RowClause {
@@ -23,56 +22,57 @@ export interface RowClause {
   readonly reason: string;
   /** `peers` is the sender of the message that the node handled, and `former` its leader before the event. */
   readonly values: PhrasePlaceholderValues;
-  /** Equal for clauses that differ only in nodes, or in their wording. */
+  /** Identifies the template. */
+  readonly key: string;
+  /** What the node does, whatever the words and values. */
+  readonly action: string;
+  /** The action with the values that it names. Neighboring events of one kind share a step. */
   readonly kind: string;
 }
 
 /**
- * Tries `row.RULE.variant` and then `row.RULE` for the caption `say.RULE.variant`, and
- * `row.quiet.NAME` for the caption `quiet.NAME`. Wordings and reasons are found in the same way.
+ * Lists `row.RULE.variant` and then `row.RULE` for the caption `say.RULE.variant`, and
+ * `row.quiet.NAME` for the caption `quiet.NAME`. Reasons are found in the same way.
  */
-export function findRowTemplate(
+function listRowKeys(captionKey: string, field: 'row' | 'reason'): readonly string[] {
+  const key = captionKey.replace(/(^|\.)(?:say\.|(?=quiet\.))/, `$1${field}.`);
+  return key === captionKey ? [] : listKeyPrefixes(key);
+}
+
+export const findRowTemplate = (
   texts: Texts,
   captionKey: string,
-  field: 'row' | 'wording' | 'reason' = 'row',
-): string | undefined {
-  const key = captionKey.replace(/(^|\.)(?:say\.|(?=quiet\.))/, `$1${field}.`);
-  if (key === captionKey) return undefined;
-  return listKeyPrefixes(key)
-    .map((prefix) => texts[prefix])
+  field: 'row' | 'reason' = 'row',
+): string | undefined =>
+  listRowKeys(captionKey, field)
+    .map((key) => texts[key])
     .find((text) => text !== undefined);
+
+function findOwnRow({ texts, actions }: Presentation, caption: TranslatablePhrase): Row | null {
+  const template = findRowTemplate(texts.en, caption.key);
+  if (template === undefined) return null;
+  const key = listRowKeys(caption.key, 'row').find((one) => one in actions || one in texts.en)!;
+  return { template, key, action: actions[key] ?? key, values: caption.values ?? {} };
 }
 
 const DURATION_DETAIL = /<([^|{]*)\{\{(\w+), duration}}\|([^>]*)>/g;
 
 function readRowClause(run: RunView, event: number): RowClause {
   const { kind, actor, message } = run.trace.event(event);
-  if (kind === 'command')
-    return {
-      node: null,
-      template: '',
-      reason: '',
-      values: {},
-      kind: findCommand(run, event)?.command.do ?? '',
-    };
+  if (kind === 'command') {
+    const action = findCommand(run, event)?.command.do ?? '';
+    return { node: null, template: '', reason: '', values: {}, key: action, action, kind: action };
+  }
   const step = run.step(event);
   const { en } = run.algorithm.presentation.texts;
   const caption = describeEvent(run, event);
-  const own = findRowTemplate(en, caption.key);
-  const row: GeneralRow =
-    own === undefined
-      ? getGeneralRow(run, step, caption)
-      : {
-          values: caption.values ?? {},
-          template: own,
-          wording: findRowTemplate(en, caption.key, 'wording'),
-        };
+  const row = findOwnRow(run.algorithm.presentation, caption) ?? getGeneralRow(run, step, caption);
   const values: { [name: string]: string | number } = {
     ...translateValues(row.values, (key) => en[key] ?? key),
     peers: step.from ?? '',
     former: (actor && getRunHistory(run).node(actor).belief.after(event).leader) ?? '',
   };
-  // Numbered, so that rules that say the same of `leader` and of `from` are alike.
+  // Numbered, so that rules that say the same of `leader` and of `from` share a line.
   let nodes = 0;
   const template = row.template.replaceAll(/\{\{(\w+), node}}/g, (_, name: string) => {
     values[`node${++nodes}`] = values[name] ?? '';
@@ -86,13 +86,16 @@ function readRowClause(run: RunView, event: number): RowClause {
       return hasRounds(run) ? summary : `<${before}{{${name}Text}}|${summary}>`;
     },
   );
+  const names = /\((.*)\)$/.exec(row.action)?.[1]?.split(', ') ?? [];
   const receiver = message === null ? undefined : run.trace.sent(message).to;
   return {
     node: receiver ?? step.node ?? actor,
-    template: row.wording ?? template,
+    template,
     reason,
     values,
-    kind: getLineKey(template, values, true),
+    key: row.key,
+    action: row.action,
+    kind: JSON.stringify([row.action, ...names.map((name) => row.values[name])]),
   };
 }
 

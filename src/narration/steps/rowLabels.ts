@@ -58,5 +58,5 @@ export const splitSubject = (
   subject: string,
 ): readonly { readonly text: string; readonly isName: boolean }[] =>
   subject
-    .split(/(^(?:Node|Server|Client)s? |, | and )/)
+    .split(/(^(?:node|server|client)s? |, | and )/i)
     .map((text, at) => ({ text, isName: at % 2 === 0 }));

@@ -13,7 +13,7 @@ interface Action {
 }
 
 /** More nodes are only counted. */
-const MAX_NAMED_NODES = 3;
+export const MAX_NAMED_NODES = 3;
 
 const INFLECTION = /\[([^|\]]*)\|([^\]]*)]/g;
 const DETAIL = /<([^|>]*)\|([^>]*)>/g;
@@ -49,14 +49,12 @@ export function addReason(template: string, reason: string): string {
   return `${row}${runsOn ? '' : ','} ${reason}`;
 }
 
-/** Returns a text that is equal for events that one line can tell, with or without their details. */
-export function getLineKey(
-  template: string,
-  values: PhrasePlaceholderValues,
-  hasDetails: boolean,
-): string {
-  const singular = template.replaceAll(INFLECTION, '$1');
-  const shown = singular.replaceAll(DETAIL, hasDetails ? '$1' : '$2').matchAll(PLACEHOLDER);
+/** Returns a text that is equal for events that one line can tell without their details. */
+export function getLineKey(template: string, values: PhrasePlaceholderValues): string {
+  const shown = template
+    .replaceAll(INFLECTION, '$1')
+    .replaceAll(DETAIL, '$2')
+    .matchAll(PLACEHOLDER);
   const others = [...shown].filter(
     ([, name, format]) => format !== 'last' && !isNodePlaceholder(name!, format),
   );

@@ -3,7 +3,7 @@ import { groupBy } from '../../lib/collections/groupBy';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import { describeCommandRows } from './commandRows';
-import { formatActors, lowerNoun } from './formatActors';
+import { formatActors } from './formatActors';
 import { getRowClause } from './rowClause';
 import type { RowClause } from './rowClause';
 import { addReason, fillRowTemplate, getLineKey, omitShortReason } from './rowTemplate';
@@ -42,7 +42,7 @@ function splitByDetails(run: RunView, line: Line): readonly Line[] {
 }
 
 function listLines(run: RunView, clauses: Line): readonly Line[] {
-  const summaries = split(clauses, ({ template, values }) => getLineKey(template, values, false));
+  const summaries = split(clauses, ({ template, values }) => getLineKey(template, values));
   let spare = MAX_LINES - summaries.length;
   return summaries.flatMap((summary) => {
     const detailed = spare > 0 ? splitByDetails(run, summary) : [summary];
@@ -74,17 +74,16 @@ function selectLines(run: RunView, lines: readonly Line[]): readonly Line[] {
   return lines.filter((line) => kept.some((one) => one.line === line));
 }
 
-function toRowLine(run: RunView, line: Line, template: string, maxNamed?: number): RowLine {
-  const { ids } = run.world;
-  const nodes = line.map(({ node }) => node);
-  return {
-    subject: formatActors(run, nodes, maxNamed),
-    predicate: fillRowTemplate(ids, template, line),
-  };
+/** A line before it is put into words. */
+interface Telling {
+  readonly line: Line;
+  readonly template: string;
+  /** True if the line before it has given the same reason. */
+  readonly isLikewise?: boolean;
 }
 
 /** Splits lines by their reasons, and gives a reason only once. */
-function explainLines(run: RunView, lines: readonly Line[], maxNamed?: number): readonly RowLine[] {
+function explainLines(run: RunView, lines: readonly Line[]): readonly Telling[] {
   const alike = lines.flatMap((line) => {
     const byReason = split(line, ({ reason }) => reason);
     return byReason.length > MAX_ALIKE_LINES
@@ -97,10 +96,9 @@ function explainLines(run: RunView, lines: readonly Line[], maxNamed?: number): 
   });
   return alike.map((line, at) => {
     const { template, reason } = line[0]!;
-    if (reason === '' || reasons[at - 1] !== reasons[at])
-      return toRowLine(run, line, addReason(template, reason), maxNamed);
-    const { subject, predicate } = toRowLine(run, line, omitShortReason(template), maxNamed);
-    return { subject: `likewise, ${lowerNoun(subject)}`, predicate };
+    return reason === '' || reasons[at - 1] !== reasons[at]
+      ? { line, template: addReason(template, reason) }
+      : { line, template: omitShortReason(template), isLikewise: true };
   });
 }
 
@@ -122,7 +120,9 @@ function omitOutdatedTallies(run: RunView, clauses: Line): Line {
 
 export interface RowOptions {
   readonly hasReasons?: boolean;
-  /** With reasons, a subject of more nodes is only a count. */
+  /** The number of lines that begin with a capital: 1 in a sentence, and 0 in the rest of one. By default, all do. */
+  readonly capitals?: number;
+  /** A subject of more nodes is only a count. */
   readonly maxNamed?: number;
   /** Selects the reasons to give. By default, all are given. */
   readonly keepsReason?: (event: number, reason: string) => boolean;
@@ -132,7 +132,7 @@ export interface RowOptions {
 export function describeRow(
   run: RunView,
   { events }: Pick<RunStep, 'events'>,
-  { hasReasons, maxNamed, keepsReason }: RowOptions = {},
+  { hasReasons, capitals = Infinity, maxNamed, keepsReason }: RowOptions = {},
 ): readonly RowLine[] {
   const all = events
     .map((event) => ({ ...getRowClause(run, event), event }))
@@ -140,16 +140,26 @@ export function describeRow(
     .filter(({ node }) => node !== null);
   const clauses = omitOutdatedTallies(run, all);
   const lines = selectLines(run, listLines(run, clauses));
+  const tell = ({ line, template, isLikewise = false }: Telling, at: number): RowLine => {
+    const nodes = line.map(({ node }) => node);
+    const actors = formatActors(run, nodes, at < capitals && !isLikewise, maxNamed);
+    return {
+      subject: isLikewise ? `likewise, ${actors}` : actors,
+      predicate: fillRowTemplate(run.world.ids, template, line),
+    };
+  };
   if (isRestartMove(run, events)) {
-    const { subject, predicate } = toRowLine(run, clauses, clauses[0]!.template);
+    const { subject, predicate } = tell({ line: clauses, template: clauses[0]!.template }, 0);
     return [{ subject, predicate: `restarts, and ${predicate}` }];
   }
   const omitted = clauses.length - lines.flat().length;
+  const commands = describeCommandRows(run, events, (at) => at < capitals);
+  const tellings = hasReasons
+    ? explainLines(run, lines)
+    : lines.map((line) => ({ line, template: line[0]!.template }));
   return [
-    ...describeCommandRows(run, events).map((predicate) => ({ subject: '', predicate })),
-    ...(hasReasons
-      ? explainLines(run, lines, maxNamed)
-      : lines.map((line) => toRowLine(run, line, line[0]!.template))),
+    ...commands.map((predicate) => ({ subject: '', predicate })),
+    ...tellings.map((telling, at) => tell(telling, commands.length + at)),
     ...(omitted > 0 ? [{ subject: '', predicate: `and ${omitted} more events` }] : []),
   ];
 }

@@ -146,6 +146,7 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['if i has the highest ID:', '  leader := i', '  send COORDINATOR to all other nodes'],
     importance: 'main',
     row: 'take[s|] over as the highest ID',
+    action: 'takeOver',
     caption: {
       by: 'case',
       start:
@@ -167,6 +168,7 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['else: leader := none; start an election'],
     importance: 'main if told',
     row: 'start[s|] <an election|elections>',
+    action: 'startElection',
     reason: 'and send[s|] ELECTION to every higher ID',
     caption: {
       by: 'event',
@@ -183,6 +185,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: HAS_INITIAL_LEADER_TEXT,
     lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
     row: { true: 'start[s|] as coordinator', other: 'start[s|] as [a follower|followers]' },
+    action: { other: 'startAsFollower' },
     caption: {
       by: 'leads',
       true: '{{node, Node}} is already the coordinator when the run starts.',
@@ -224,6 +227,12 @@ export const rules: TypedRuleTable<State, Params> = {
       self: 'stay[s|] coordinator',
       busy: '[is|are] already in an election',
       other: 'suspect[s|] the leader',
+    },
+    action: {
+      'silent.wins': 'suspectAndTakeOver',
+      'suspects.wins': 'suspectAndTakeOver',
+      'leaderless.asks': 'startElection',
+      leaderless: 'takeOver',
     },
     reason: {
       'silent.asks': 'which sent no PONG in time, and send[s|] ELECTION to every higher ID',
@@ -310,10 +319,11 @@ export const rules: TypedRuleTable<State, Params> = {
     lines: ['reply OK', 'start an election'],
     importance: 'main',
     row: {
+      'wins.again': 'repl[ies|y] OK to <{{peers}}|ELECTION> and stay[s|] leader',
       wins: 'repl[ies|y] OK to <{{peers}}|ELECTION> and take[s|] over',
       other: 'repl[ies|y] OK to <{{peers}}|ELECTION>',
     },
-    wording: { 'wins.again': 'repl[ies|y] OK to <{{peers}}|ELECTION> and stay[s|] leader' },
+    action: { 'wins.again': 'replyAndTakeOver', wins: 'replyAndTakeOver', other: 'replyOk' },
     reason: {
       asks: 'and start[s|] [its own election|their own elections]',
       busy: 'because [its own ID is|their own IDs are] higher',
@@ -347,6 +357,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: withAnnouncement('status = NORMAL, and a leader was announced within the last okWait'),
     lines: ['or, if i announced or accepted a leader within the last okWait: only reply OK'],
     row: 'repl[ies|y] OK to <{{peers}}|ELECTION>',
+    action: 'replyOk',
     reason: 'because [its own ID is|their own IDs are] higher',
     caption: {
       by: 'leads',
@@ -453,6 +464,7 @@ export const rules: TypedRuleTable<State, Params> = {
       stepsDown: 'step[s|] down for {{from, node}}',
       other: 'follow[s|] {{from, node}}',
     },
+    action: { stepsDown: 'yield', other: 'follow' },
     reason: { again: '', other: 'whose ID is higher' },
     caption: {
       by: 'case',

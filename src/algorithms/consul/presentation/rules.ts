@@ -50,6 +50,7 @@ const serverRules = {
     source: SERVER,
     do: 'load the log from disk; start Raft',
     row: { restart: 'recover[s|] from disk', other: 'start[s|] up' },
+    action: { restart: 'recover', other: 'startUp' },
     caption: {
       by: 'call',
       start: '{{node, Node}} starts with an empty log.',
@@ -62,6 +63,7 @@ const serverRules = {
     if: 'the first entry of the current term has been applied',
     do: ['for each session: timer := now + 2 x ttlMs'],
     row: '[is|are] elected Raft leader',
+    action: 'winElection',
     caption:
       '{{node, Node}} is now the Raft leader and resets every session timer to {{wholeMs, duration}}.',
     getValues: getSessionLifetimeValue,
@@ -126,9 +128,7 @@ const serverRules = {
     if: 'now < freeAt',
     do: 'reply AcquireReply{false} without writing to the log',
     importance: 'main',
-    row: '[denies|deny] {{peers}} the lock for now: its last holder may still be working',
-    wording:
-      '[denies|deny] {{peers}} the lock for a fixed time (lock-delay): its last holder may still be working',
+    row: '[denies|deny] {{peers}} the lock for a fixed time (lock-delay): its last holder may still be working',
     reason: 'because the lock-delay after the last holder has not ended',
     caption:
       '{{node, Node}} denies {{from, node}} the lock because the lock-delay is still in effect.',
@@ -171,8 +171,7 @@ const serverRules = {
     do: 'append the session’s invalidation to the log',
     priority: 1,
     importance: 'main',
-    row: 'end[s|] <a session|sessions>: not renewed',
-    wording: 'end[s|] <the {{kind}} of {{client, node}}|sessions>: not renewed',
+    row: 'end[s|] <the {{kind}} of {{client, node}}|sessions>: not renewed',
     reason: 'because no renewal came in time',
     caption:
       '{{client, Node}} has not renewed its {{kind}} for at least {{wholeMs, duration}}, so {{node, node}} invalidates it.',
@@ -312,10 +311,11 @@ const clientRules = {
     group: 'On request timeout',
     source: SESSION,
     do: 'resend the request to the next server',
-    row: 'resend[s|] a request to {{store, node}}',
-    wording: {
+    row: {
       true: 'get[s|] no answer, and keep[s|] leading: only a reply from {{store, node}} would stop that',
+      other: 'resend[s|] a request to {{store, node}}',
     },
+    action: 'resendRequest',
     unlisted: 'repeats',
     reason: { true: '', other: 'because [it|they] got no result in time' },
     caption: {
@@ -346,6 +346,7 @@ const clientRules = {
     if: 'a request to that server is pending',
     do: 'resend the request to the next server',
     row: 'resend[s|] a request to {{store, node}}',
+    action: 'resendRequest',
     reason: 'because the last server has crashed',
     caption: '{{from, Node}} has crashed, so {{node, node}} retries with {{store, node}}.',
     getValues: getStoreValue,
@@ -396,8 +397,7 @@ const clientRules = {
     if: 'the lock is free and I was not just denied it',
     do: 'send Acquire',
     importance: 'main',
-    row: 'ask[s|] for the free lock',
-    wording: 'see[s|] that the lock has no holder, and ask[s|] for it',
+    row: 'see[s|] that the lock has no holder, and ask[s|] for it',
     unlisted: 'repeats',
     caption: '{{node, Node}} learns that the lock is free and sends Acquire.',
   },
@@ -411,8 +411,7 @@ const clientRules = {
   LK7: {
     ...onRead,
     do: 'else (I was just denied the free lock or have released it): check again after retryMs',
-    row: 'wait[s|] before asking for the lock again',
-    wording: 'will keep asking for the lock',
+    row: 'will keep asking for the lock',
     unlisted: 'repeats',
     reason: 'although it has no holder',
     caption:

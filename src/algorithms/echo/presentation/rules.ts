@@ -13,6 +13,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the node is in no wave',
     do: ['wave := own ID', 'send WAVE(wave) to all neighbors'],
     row: 'start[s|] <wave {{wave}}|waves>',
+    action: 'startWave(wave)',
     reason: 'by sending [its|their] ID to all neighbors',
     caption: '{{node, Node}} starts wave {{wave}} by sending its ID to all its neighbors.',
     getValues: ({ after }) => ({ wave: after.wave }),
@@ -31,6 +32,11 @@ export const rules: TypedRuleTable<State, Params> = {
       joinsAndEchoes: 'join[s|] and echo[es|] <wave {{wave}}|waves>',
       switchesAndEchoes: 'join[s|] and echo[es|] <wave {{wave}}|waves>',
       other: 'join[s|] <wave {{wave}}|waves>',
+    },
+    action: {
+      joinsAndEchoes: 'joinEcho(wave)',
+      switchesAndEchoes: 'joinEcho(wave)',
+      other: 'joinWave(wave)',
     },
     reason: {
       joins: 'and pass[es|] it on',
@@ -59,6 +65,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'discard the message',
     importance: 'minor',
     row: 'discard[s|] <wave {{wave}}|lower waves>',
+    action: 'discardWave(wave)',
     reason: 'because [it is|they are] in a higher wave',
     caption:
       '{{node, Node}} is in the higher wave {{current}}, so it discards the message from {{from, node}}. Wave {{wave}} can never complete.',
@@ -91,6 +98,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'no other neighbor’s answer is missing',
     do: 'send ECHO(wave) to the parent',
     row: 'echo[es|] <wave {{wave}}|waves>< to {{parent, node}}|>',
+    action: 'echoWave(wave)',
     reason: 'because all [its|their] other neighbors have answered',
     caption:
       'All other neighbors of {{node, node}} have answered in wave {{wave}}, so it sends an ECHO to its parent, {{parent, node}}.',
@@ -112,6 +120,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the node knows no leader',
     do: ['follow the leader', 'send LEADER to the children'],
     row: 'follow[s|] {{leader, node}}',
+    action: 'follow',
     reason: {
       inner: 'and pass[es|] the result down the tree',
       other: 'and [has|have] no children to tell',

@@ -108,6 +108,7 @@ const clientRules = {
     source: 'client/v3',
     do: 'connect to the next server; resend the request',
     row: 'resend[s|] a request to {{store, node}}',
+    action: 'resendRequest',
     reason: 'because [it|they] got no result in time',
     caption: {
       by: 'moved',
@@ -159,6 +160,7 @@ const clientRules = {
     if: 'my lease still exists',
     do: 'myRev := rev',
     row: 'get[s|] <key {{rev}}|keys> in the queue',
+    action: 'getKey(rev)',
     caption: '{{node, Node}} now has key {{rev}} in the queue. The number is its create revision.',
   },
   EL3: {
@@ -181,8 +183,11 @@ const clientRules = {
     ...onRanged,
     if: 'another key precedes mine',
     do: 'watch that key; when it is deleted, send Range again',
-    row: 'wait[s|] behind {{owner, node}}',
-    wording: { true: 'wait[s|] behind the key of [its|their] old lease' },
+    row: {
+      true: 'wait[s|] behind the key of [its|their] old lease',
+      other: 'wait[s|] behind {{owner, node}}',
+    },
+    action: 'waitBehind',
     reason: 'and watch[es|] <key {{before}}|the keys ahead>',
     caption: {
       by: 'isOwn',
@@ -260,8 +265,11 @@ const clientRules = {
     group: 'On Leader{rev}',
     source: ELECTION,
     do: 'follow the owner of the key with the lowest createRev',
-    row: 'learn[s|] that {{owner, node}} is first',
-    wording: { old: 'learn[s|] that the key of [its|their] old lease is first' },
+    row: {
+      old: 'learn[s|] that the key of [its|their] old lease is first',
+      other: 'learn[s|] that {{owner, node}} is first',
+    },
+    action: 'learnFirst',
     reason: 'because [it|they] observe[s|] the election',
     caption: {
       by: 'told',
@@ -294,6 +302,7 @@ const serverRules = {
     source: LESSOR,
     do: 'become the primary lessor; for every lease: leaseEnd := now + ttl + election timeout',
     row: '[is|are] elected Raft leader',
+    action: 'winElection',
     caption:
       '{{node, Node}} is now the Raft leader and resets every lease to its full TTL plus one election timeout.',
   },

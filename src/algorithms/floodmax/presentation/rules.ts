@@ -95,6 +95,7 @@ export const rules: TypedRuleTable<State, Params> = {
     priority: 1,
     importance: { silent: 'minor' },
     row: { learns: 'learn[s|] <maximum {{maxId}}|higher IDs>', other: 'see[s|] no higher ID' },
+    action: { learns: 'learnMaximum(maxId)' },
     reason: {
       learns: 'and send[s|] it on',
       repeats: 'and send[s|] <ID {{maxId}}|the maximum> again',
@@ -129,6 +130,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'otherwise, follow the node with ID maxId',
     priority: 2,
     row: 'follow[s|] {{leader, node}}',
+    action: 'follow',
     reason: 'the highest ID that [it has|they have] seen',
     caption:
       '{{node, Node}} completes its last round, and the highest ID that it has seen is {{maxId}}. It follows {{leader, node}}.',

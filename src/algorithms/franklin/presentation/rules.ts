@@ -33,6 +33,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'forward the message',
     importance: 'detail',
     row: 'forward[s|] <ID {{id}}|IDs>',
+    action: 'forwardId(id)',
     reason: 'because [it is|they are] passive',
     caption: '{{node, Node}} is passive, so it forwards ID {{id}} toward the next active node.',
     getValues: ({ message }) => ({ id: Number(message['id']) }),
@@ -47,6 +48,7 @@ export const rules: TypedRuleTable<State, Params> = {
       late: 'discard[s|] <ID {{id}}|old IDs>',
       other: 'get[s|] <ID {{id}}|IDs> from one side',
     },
+    action: { early: 'keepId(id)', late: 'discardLateId(id)', other: 'getId(id)' },
     reason: { early: '', late: '', other: 'and wait[s|] for the other side' },
     caption: {
       by: 'timing',
@@ -68,6 +70,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'start the next phase: send ELECTION(own ID, phase) both ways',
     importance: 'detail each',
     row: 'advance[s|] to <phase {{next}}|the next phase>',
+    action: 'advancePhase(next)',
     reason: 'because [its ID is|their IDs are] higher than the active neighbors’',
     caption:
       '{{node, Node}} has a higher ID than its nearest active neighbors ({{left}} and {{right}}), so it stays active and starts phase {{next}}.',
@@ -79,6 +82,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'become passive; forward any IDs of the next phase',
     importance: 'detail',
     row: 'drop[s|] out< for ID {{highest}}|>',
+    action: 'dropOut(highest)',
     reason: 'because an active neighbor has a higher ID',
     caption:
       '{{node, Node}} becomes passive in phase {{phase}}, because an active neighbor has a higher ID ({{highest}}).',
@@ -99,6 +103,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'record the leader; forward the message',
     importance: 'detail',
     row: 'follow[s|] {{leader, node}}',
+    action: 'follow',
     caption:
       '{{node, Node}} learns that {{leader, node}} is the leader, and forwards the announcement.',
     getValues: ({ message }) => ({ leader: String(message['leader']) }),

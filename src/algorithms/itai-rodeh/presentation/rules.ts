@@ -19,6 +19,7 @@ export const rules: TypedRuleTable<State, Params> = {
     getValues,
     do: 'become active; draw a number; send ELECTION(1, number, 1, false)',
     row: 'draw[s|] <number {{own}}|numbers>',
+    action: 'drawNumber(own)',
     reason: 'at random',
     caption:
       '{{node, Node}} has no ID: its name is only a label for you. It draws a number ({{own}}) and sends it clockwise.',
@@ -28,6 +29,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: ['this node is passive', 'hops < n'],
     do: 'forward it with hops + 1',
     row: 'forward[s|] <number {{number}}|numbers>',
+    action: 'forwardNumber(number)',
     reason: 'because [it is|they are] passive',
     caption: '{{node, Node}} is passive, so it forwards number {{number}}.',
   },
@@ -36,6 +38,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'this node is not active',
     lines: ['else if this node is not active: discard it'],
     row: 'discard[s|] <number {{number}}|numbers>',
+    action: 'discardNumber(number)',
     caption: '{{node, Node}} no longer competes, and discards number {{number}}.',
   },
   IR4: {
@@ -46,6 +49,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  become passive; forward it with hops + 1',
     ],
     row: { true: 'drop[s|] out< for number {{number}}|>', other: 'drop[s|] out for a later phase' },
+    action: { true: 'dropOut(number)' },
     reason: 'and forward[s|] the message',
     caption: {
       by: 'samePhase',
@@ -59,6 +63,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: '(phase, number) < own (phase, number)',
     lines: ['else if (phase, number) < own (phase, number): discard it'],
     row: 'discard[s|] <number {{number}}|numbers>',
+    action: 'discardNumber(number)',
     reason: { true: 'because [it|they] drew a higher one', other: 'from an earlier phase' },
     caption: {
       by: 'samePhase',
@@ -80,6 +85,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the message is dirty',
     lines: ['else if the message is dirty:', '  start the next phase: draw again; send ELECTION'],
     row: 'tie[s|] and draw[s|] <number {{own}}|again>',
+    action: 'drawAgain(own)',
     reason: 'for <phase {{next}}|the next phase>',
     caption:
       '{{node, Node}} receives its own number with the dirty bit set, which means a tie. It draws {{own}} for phase {{next}}.',

@@ -49,8 +49,8 @@ const candidateRules = {
     if: ['observedRecord names me as holder', 'now < observedTime + leaseDurationMs'],
     do: ['send Update{renewTime := now} without reading first'],
     importance: 'routine',
-    row: 'ask[s|] to renew the lease',
-    wording: { false: '[tries|try] to get the lease back' },
+    row: { false: '[tries|try] to get the lease back', other: 'ask[s|] to renew the lease' },
+    action: 'askRenewLease',
     caption: {
       by: 'leading',
       true: '{{node, Node}} last saw itself as the holder, so it sends Update to renew the lease.',
@@ -107,6 +107,7 @@ const candidateRules = {
     if: 'this process is the holder',
     do: 'send Update{renewTime := now}',
     row: 'ask[s|] to renew the lease',
+    action: 'askRenewLease',
     caption: '{{node, Node}} learns that it still holds the lease and sends Update to renew it.',
   },
   TR6: {
@@ -117,10 +118,11 @@ const candidateRules = {
     ],
     importance: 'main',
     row: {
+      own: '[tries|try] to take over [its|their] expired old lease',
       null: '[tries|try] to take the free lease',
       other: '[tries|try] to take the expired lease',
     },
-    wording: { own: '[tries|try] to take over [its|their] expired old lease' },
+    action: { own: 'takeExpiredLease', other: 'takeExpiredLease' },
     reason: {
       null: 'because it has no holder',
       other: 'because [it has|they have] seen no renewal for <{{leaseMs, duration}}|too long>',
@@ -153,6 +155,7 @@ const candidateRules = {
     source: TRY_ACQUIRE_SOURCE,
     do: 'if half of renewDeadlineMs has passed: the request fails',
     row: 'get[s|] no reply',
+    action: 'getNoReply',
     caption: '{{node, Node}}’s request times out after {{callMs, duration}} without a reply.',
     getValues: ({ params }) => ({ callMs: toMs(params.callUs) }),
   },
@@ -191,8 +194,7 @@ const candidateRules = {
     source: RENEW_LOOP_SOURCE,
     if: ['leading', 'now >= deadline'],
     lines: ['if leading and now >= deadline: step down'],
-    row: 'step[s|] down: no renewal',
-    wording: 'step[s|] down: could not renew the lease in time',
+    row: 'step[s|] down: could not renew the lease in time',
     caption:
       '{{node, Node}} sent its last confirmed write at least {{actMs, duration}} ago by its own clock, so it steps down.',
     getValues: ({ params }) => ({ actMs: toMs(params.actUs) }),
@@ -234,6 +236,7 @@ const serverRules = {
     source: API_SERVER_SOURCE,
     do: 'load the stored Lease, if any',
     row: 'start[s|] up',
+    action: 'startUp',
     caption: {
       by: 'hasLease',
       true: 'The API server {{node}} starts and loads the Lease object from its disk.',
@@ -271,6 +274,7 @@ const serverRules = {
     if: 'the Lease does not exist',
     do: 'store the record; increment resourceVersion',
     row: 'record[s|] {{holder, node}} as lease holder',
+    action: 'recordLeaseHolder',
     caption: STORED_CAPTION,
     getValues: getHolderValues,
   },
@@ -287,6 +291,7 @@ const serverRules = {
     if: 'the request’s resourceVersion matches the stored one',
     do: 'store the record; increment resourceVersion',
     row: { null: 'free[s|] the lease', other: 'record[s|] {{holder, node}} as lease holder' },
+    action: { other: 'recordLeaseHolder' },
     caption: {
       by: 'holder',
       null: '{{node, Node}} records that the lease has been released.',

@@ -62,6 +62,7 @@ export const neverPersists = defineBug({
         '  reply Promise(b, maxVBal, maxVal)',
       ],
       row: { empty: 'promise[s|] {{peers}}, unsaved', value: 'promise[s|] {{peers}}, unsaved' },
+      action: 'promiseUnsaved',
       caption: {
         by: 'reply',
         empty:
@@ -76,8 +77,7 @@ export const neverPersists = defineBug({
         '  maxBal, maxVBal := b; maxVal := v; do not persist',
         '  send Accepted(b, v) to the proposer, or to all learners',
       ],
-      row: 'accept[s|] {{v, node}}, unsaved',
-      wording: 'accept[s|] value {{v}}, unsaved',
+      row: 'accept[s|] <value {{v}}|values>, unsaved',
       caption:
         '{{node, Node}} accepts the value {{v}} in ballot {{b}} and sends Accepted without writing the value to disk.',
     },
@@ -157,7 +157,6 @@ export const acceptsLowerBallot = defineBug({
   }),
   changes: {
     PP1: {
-      wording: rules.PP1.wording,
       caption: {
         ...rules.PP1.caption,
         empty:
@@ -166,8 +165,7 @@ export const acceptsLowerBallot = defineBug({
     },
     AC1: {
       lines: ['on Accept(b, v), for any b:', ...AC1.lines.slice(1)],
-      row: { broken: 'accept[s|] {{v, node}} despite a promise' },
-      wording: { broken: 'accept[s|] value {{v}} despite a promise', other: AC1.wording },
+      row: { broken: 'accept[s|] <value {{v}}|values> despite a promise' },
       caption: {
         ...AC1.caption,
         broken:
@@ -222,7 +220,6 @@ export const majorityOffByOne = defineBug({
     },
     PM3: {
       if: ['promises >= half', 'a value is reported'],
-      wording: rules.PM3.wording,
       lines: [
         '  if at least half have promised and a value is reported:',
         ...rules.PM3.lines.slice(1),
@@ -239,8 +236,7 @@ export const majorityOffByOne = defineBug({
     AD2: {
       if: 'acceptances in b >= half',
       lines: ['  if at least half have accepted ballot b: v is chosen; leader := v'],
-      row: 'conclude[s|] that {{v, node}} is chosen',
-      wording: 'conclude[s|] that value {{v}} is chosen',
+      row: 'conclude[s|] that <value {{v}} is|values are> chosen',
       caption:
         '{{node, Node}} counts {{votes}} of {{acceptors}} acceptances in ballot {{b}} and concludes that the value {{v}} is chosen.',
       getValues: ({ step }) => ({ acceptors: step.world.candidates.length }),

@@ -89,6 +89,7 @@ export const voteNotDurable = defineBug({
         '  grant the vote without persisting currentTerm and votedFor',
       ],
       row: { first: UNSAVED_VOTE.row, compared: UNSAVED_VOTE.row },
+      action: { first: 'voteUnsaved', compared: 'voteUnsaved' },
       caption: {
         ...RV4.caption,
         first: UNSAVED_VOTE.caption,
@@ -377,6 +378,7 @@ export const noStepDown = defineBug({
         '  become follower, unless leader and the message is an AppendEntriesReply',
       ],
       row: { stays: 'see[s|] <term {{term}}|a later term>, but lead[s|] on' },
+      action: 'ignoreTerm(term)',
       caption: {
         ...T1.caption,
         stays:

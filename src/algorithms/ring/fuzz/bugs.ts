@@ -41,6 +41,7 @@ export const forwardsEveryId = defineBug({
     CR2: {
       lines: ['if x ≠ id: become a relay; forward ELECTION(x)'],
       row: { outranked: 'forward[s|] <ID {{id}}|IDs> unchecked' },
+      action: 'forwardIdUnchecked(id)',
       caption: {
         by: 'how',
         outranked:

@@ -39,6 +39,7 @@ export const alwaysReplacesId = defineBug({
     HI2: {
       lines: ['else: forward ELECTION(id)'],
       row: { outranked: 'replace[s|] <ID {{id}}|IDs> unchecked' },
+      action: 'replaceIdUnchecked(id)',
       caption: {
         by: 'how',
         outranked:

@@ -42,6 +42,13 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       retry: '[tries|try] again< in epoch {{epoch}}|>',
       other: 'run[s|] for leader',
     },
+    action: {
+      leaderSilent: 'suspectAndRun',
+      noneLeft: 'suspectAndRun',
+      unconfirmed: 'stepDownAndRetry',
+      laterEpoch: 'stepDownAndRetry',
+      retry: 'tryAgain(epoch)',
+    },
     caption: {
       by: 'why',
       highest: `{{node, Node}} has the highest ID. ${ASKS}`,
@@ -121,6 +128,7 @@ export const majorityRules: TypedRuleTable<MajorityState, MajorityParams> = {
       '  to CONFIRM, reply CONFIRMED(e)',
     ],
     row: { COMMIT: 'follow[s|] {{from, node}}', other: 'confirm[s|] {{peers}}' },
+    action: { COMMIT: 'follow' },
     reason: {
       COMMIT: 'which a majority has elected for <epoch {{epoch}}|its epoch>',
       other: 'as the leader of <epoch {{epoch}}|its epoch>',

@@ -27,6 +27,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     else: { of: 'ST1', if: 'an ID is higher than i' },
     do: 'else: successor := the next higher ID; send it PING',
     row: 'watch[es|] <{{next, node}}|the next ID up>',
+    action: 'watchNextId',
     caption:
       '{{node, Node}} watches {{next, node}}, the next higher ID, and checks that it is alive.',
   },
@@ -35,6 +36,7 @@ export const watchRules: TypedRuleTable<WatchState, Params> = {
     source: OURS,
     do: 'with an initial leader: adopt it; successor := the next higher ID',
     row: { leader: 'start[s|] as leader', other: 'watch[es|] <{{next, node}}|the next ID up>' },
+    action: { other: 'watchNextId' },
     caption: {
       by: 'role',
       leader: '{{node, Node}} starts as the leader.',
@@ -149,6 +151,7 @@ export const rules: TypedRuleTable<WatchState, Params> = {
       stays: 'stay[s|] leader',
       other: 'suspect[s|] {{target, node}} and take[s|] over',
     },
+    action: { highest: 'takeOver' },
     caption: {
       by: 'why',
       highest: '{{node, Node}} has the highest ID, so it becomes the leader and tells everyone.',
@@ -167,6 +170,7 @@ export const rules: TypedRuleTable<WatchState, Params> = {
     lines: ['on LEADER from j:', '  if j > i: leader := j'],
     importance: 'main',
     row: { leader: 'step[s|] down for {{from, node}}', other: 'follow[s|] {{from, node}}' },
+    action: { leader: 'yield', other: 'follow' },
     reason: 'which has announced itself as the leader',
     caption: {
       by: 'was',
@@ -201,6 +205,7 @@ export const rules: TypedRuleTable<WatchState, Params> = {
       '  if i accepted no LEADER within the reply timeout: follow that leader',
     ],
     row: 'follow[s|] {{leader, node}}',
+    action: 'follow',
     caption:
       '{{node, Node}} now follows {{leader, node}}, the leader that its successor’s reply names.',
   },

@@ -92,6 +92,7 @@ export const rules: TypedRuleTable<State, Params> = {
       inner: 'pass[es|] <ID {{highest}}|the highest IDs> <to {{parent, node}}|on>',
       other: 'send[s|] [its|their] own ID< to {{parent, node}}|>',
     },
+    action: { inner: 'passId(highest)' },
     reason: {
       wokenLeaf: 'after waking up as [a leaf|leaves]',
       leaf: 'as [a leaf|leaves]',
@@ -120,6 +121,7 @@ export const rules: TypedRuleTable<State, Params> = {
     ],
     priority: 3,
     row: { leader: '[has|have] the highest ID and win[s|]', other: 'follow[s|] {{leader, node}}' },
+    action: { other: 'follow' },
     reason: 'now that [it has|they have] a token from every neighbor',
     caption: {
       by: 'position',

@@ -14,6 +14,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the node is in no election',
     do: ['election := own ID; best := this node', 'send ELECTION(election) to all neighbors'],
     row: 'start[s|] <election {{election}}|elections>',
+    action: 'startElection(election)',
     reason: 'by sending ELECTION to all neighbors',
     caption:
       '{{node, Node}} is the source of election {{election}}, and sends ELECTION to all its neighbors.',
@@ -33,6 +34,11 @@ export const rules: TypedRuleTable<State, Params> = {
       joinsAsLeaf: 'join[s|] and report[s|] <capacity {{capacity}}|capacities>',
       switchesAsLeaf: 'join[s|] and report[s|] <capacity {{capacity}}|capacities>',
       other: 'join[s|] <election {{election}}|elections>',
+    },
+    action: {
+      joinsAsLeaf: 'joinReport(capacity)',
+      switchesAsLeaf: 'joinReport(capacity)',
+      other: 'joinElection(election)',
     },
     reason: {
       joins: 'and pass[es|] it on',
@@ -62,6 +68,7 @@ export const rules: TypedRuleTable<State, Params> = {
     do: 'discard the message',
     importance: 'minor',
     row: 'ignore[s|] <election {{election}}|lower elections>',
+    action: 'ignoreElection(election)',
     caption:
       '{{node, Node}} is in the higher election {{current}}, so it does not answer {{from, node}}. Election {{election}} can never finish.',
   },
@@ -132,6 +139,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'no ACK is missing',
     do: ['leader := best', 'send LEADER(best) to the children'],
     row: 'pick[s|] {{best, node}}< (capacity {{capacity}})|>',
+    action: 'pickCapacity(capacity)',
     reason: 'and announce[s|] it as the leader',
     caption:
       '{{node, Node}} has all its ACKs, so it knows that the best node in the network is {{best, node}}, with capacity {{capacity}}. It announces {{best, node}} as the leader.',
@@ -143,6 +151,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: 'the node knows no leader',
     do: ['leader := the announced node', 'send LEADER to the children'],
     row: { winner: 'learn[s|] that [it leads|they lead]', other: 'follow[s|] {{leader, node}}' },
+    action: { other: 'follow' },
     reason: {
       winner: 'from the announcement',
       inner: 'and pass[es|] the result down the tree',

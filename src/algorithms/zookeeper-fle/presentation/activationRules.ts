@@ -22,6 +22,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
     if: 'not LEADING',
     do: 'refuse the connection with CLOSE',
     row: 'turn[s|] {{peers}} away',
+    action: 'turnAway',
     caption:
       '{{from, Node}} sends FOLLOWERINFO, but {{node, node}} has not been elected and closes the connection.',
   },
@@ -53,6 +54,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       '    restart the initLimit timer',
     ],
     row: 'propose[s|] <epoch {{epoch}}|new epochs>',
+    action: 'proposeEpoch(epoch)',
     reason: 'because a quorum has joined',
     caption:
       'With {{majority}} of {{voters}} servers connected, {{node, node}} proposes epoch {{epoch}}, one higher than any of them has accepted.',
@@ -63,6 +65,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
     if: 'epoch = acceptedEpoch',
     do: 'reply with an ACKEPOCH that does not count toward the quorum',
     row: 'already accepted <epoch {{epoch}}|the epoch>',
+    action: 'alreadyAccepted(epoch)',
     caption:
       '{{node, Node}} has already accepted epoch {{epoch}}, so its ACKEPOCH to {{from, node}} does not count toward the quorum.',
   },
@@ -74,6 +77,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
       '  reply ACKEPOCH(currentEpoch, last zxid); restart the initLimit timer',
     ],
     row: 'accept[s|] <epoch {{epoch}}|new epochs>',
+    action: 'acceptEpoch(epoch)',
     reason: 'and repl[ies|y] with ACKEPOCH',
     caption:
       '{{node, Node}} accepts epoch {{epoch}} from {{from, node}} and will not accept that epoch from any other server.',
@@ -192,6 +196,7 @@ export const activationRules: TypedRuleTable<State, Params> = {
     source: INTERNALS,
     do: 'start serving; become LOOKING if the leader is silent for syncLimit',
     row: 'follow[s|] {{from, node}}',
+    action: 'follow',
     reason: 'now that [its log is|their logs are] synchronized',
     caption: '{{node, Node}} has caught up with {{from, node}} and follows it in epoch {{epoch}}.',
   },

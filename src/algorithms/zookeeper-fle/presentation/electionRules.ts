@@ -38,6 +38,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     source: RUN,
     do: 'acceptedEpoch, currentEpoch := 0; become LOOKING',
     row: 'vote[s|] for [itself|themselves]',
+    action: 'voteForSelf',
     caption: '{{node, Node}} starts in the LOOKING state and votes for itself in round {{round}}.',
   },
   ST2: {
@@ -55,6 +56,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       leading: 'start[s|] as leader',
       other: 'start[s|] as [a follower|followers]',
     },
+    action: { looking: 'voteForSelf', other: 'startAsFollower' },
     caption: {
       by: 'as',
       looking:
@@ -74,6 +76,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     source: RUN,
     do: ['load acceptedEpoch, currentEpoch and log from disk', 'become LOOKING'],
     row: 'vote[s|] for [itself|themselves]',
+    action: 'voteForSelf',
     caption:
       '{{node, Node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
   },
@@ -218,6 +221,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       '  if a quorum in recvset agrees and checkLeader passes: decide on n.vote',
     ],
     row: { self: 'win[s|] the vote', other: 'join[s|] {{leader, node}}' },
+    action: { self: 'winVote', other: 'join' },
     caption: {
       by: 'whom',
       self: 'A quorum votes for {{leader, node}} in this round. It is elected, but becomes the leader only after a quorum joins it.',
@@ -250,6 +254,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       '    round := n.round; decide on n.vote',
     ],
     row: { self: 'win[s|] the vote', other: 'join[s|] {{leader, node}}' },
+    action: { self: 'winVote', other: 'join' },
     caption: {
       by: 'whom',
       self: 'A quorum already follows {{leader, node}}. It is elected, but becomes the leader only after a quorum joins it.',
@@ -268,6 +273,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
       'self, by hand': 'win[s|] the vote',
       other: 'settle[s|] on {{leader, node}}',
     },
+    action: { self: 'winVote', 'self, by hand': 'winVote' },
     reason: {
       self: 'and wait[s|] for a quorum to join',
       'self, by hand': 'and wait[s|] for a quorum to join',

@@ -17,6 +17,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     if: 'not the active leader',
     do: 'reject the request and name the leader, if known',
     row: 'reject[s|] <a request|requests>',
+    action: 'rejectRequest',
     caption: {
       by: 'knows',
       true: '{{node, Node}} is not the leader, so it rejects the request and refers the client to {{leader, node}}.',
@@ -91,6 +92,7 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
     source: LEADER,
     do: 'mark the follower as responsive; record the last zxid it has stored',
     row: 'hear[s|] from {{peers}}',
+    action: 'hear',
     caption:
       '{{node, Node}} receives a reply to its PING, which confirms that {{from, node}} is still following.',
   },
@@ -156,9 +158,8 @@ export const normalOperationRules: TypedRuleTable<State, Params> = {
       'if the leader sent it in reply to FOLLOWERINFO:',
       '  retry after a delay, up to five attempts in total',
     ],
-    row: '[is|are] turned away',
     // The host of a crashed server refuses the connection too.
-    wording: 'fail[s|] to connect to {{peers}}',
+    row: 'fail[s|] to connect to {{peers}}',
     reason: 'and will try again',
     caption:
       '{{node, Node}} cannot connect to {{from, node}}, so it will retry in {{connectMs, duration}}.',

@@ -46,6 +46,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     do: 'session := none; pick a random server',
     priority: 1,
     row: 'tr[ies|y] to connect to {{server, node}}',
+    action: 'tryConnect',
     caption: '{{node, Node}} starts and sends Connect to {{server, node}} to open a session.',
     getValues: getConnectValues,
   },
@@ -53,8 +54,8 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     group: 'Connect',
     source: CLIENT,
     do: 'send Connect{session} to the server',
-    row: 'tr[ies|y] to connect to {{server, node}}',
-    wording: '[is|are] disconnected, and [tries|try] to reach {{server, node}}',
+    row: '[is|are] disconnected, and [tries|try] to reach {{server, node}}',
+    action: 'tryConnect',
     unlisted: 'repeats',
     caption: '{{node, Node}} sends Connect to {{server, node}}.',
     getValues: getConnectValues,
@@ -105,9 +106,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       'connect with a new session',
     ],
     priority: 1,
-    row: 'give[s|] up [its|their] session',
-    wording:
-      'give[s|] up [its|their] session and any leadership, and [tries|try] to open a new session',
+    row: 'give[s|] up [its|their] session and any leadership, and [tries|try] to open a new session',
     caption: {
       by: 'byHand',
       true: '{{node, Node}} gives up on its session early and requests a new one.',
@@ -189,6 +188,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     source: RECIPE,
     do: 'record my znode; read the queue',
     row: 'get[s|] <place {{znode}}|places> in the queue',
+    action: 'getPlace(znode)',
     caption:
       '{{node, Node}} now owns znode {{znode}} and sends GetChildren to see who is first in the queue.',
     getValues: ({ message }) => ({ znode: formatZnode(Number(message['node'])) }),
@@ -205,6 +205,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       nobody: 'find[s|] the queue empty',
       other: 'follow[s|] {{first, node}}',
     },
+    action: { other: 'follow' },
     reason: { other: 'which is first in the queue' },
     caption: {
       by: 'who',
@@ -226,6 +227,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     do: 'volunteer',
     priority: 1,
     row: 'ask[s|] to join the queue again',
+    action: 'askJoinQueue',
     caption: '{{node, Node}} cannot find its znode in the queue, so it sends Create.',
   },
   VO3: {
@@ -254,8 +256,11 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
       'else: send Exists(preceding znode, watch)',
       '  herd variant: send Exists(lowest znode, watch)',
     ],
-    row: 'watch[es|] <{{other, node}}|the znodes ahead>',
-    wording: { true: 'watch[es|] the znode of [its|their] old session' },
+    row: {
+      true: 'watch[es|] the znode of [its|their] old session',
+      other: 'watch[es|] <{{other, node}}|the znodes ahead>',
+    },
+    action: 'watch',
     reason: 'because [it is|they are] not first in the queue',
     caption: {
       by: 'isOwn',
@@ -309,6 +314,7 @@ export const clientRules: TypedRuleTable<ClientState, Params> = {
     do: 'forget my znode; volunteer again',
     priority: 1,
     row: 'ask[s|] to join the queue again',
+    action: 'askJoinQueue',
     caption:
       '{{node, Node}}’s znode has been deleted. It sends Create to rejoin at the back of the queue.',
   },

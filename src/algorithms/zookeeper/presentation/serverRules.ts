@@ -85,6 +85,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: SERVER,
     do: ['if standalone: serve clients', 'else: start an ensemble election'],
     row: 'start[s|] up',
+    action: 'startUp',
     caption: {
       by: 'servers',
       one: '{{node, Node}} starts and accepts client connections.',
@@ -98,6 +99,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     source: SERVER,
     do: 'load the state from disk; start as usual',
     row: 'recover[s|] from disk',
+    action: 'recover',
     caption: {
       by: 'servers',
       one: '{{node, Node}} restarts and accepts client connections. Every session timeout is reset.',
@@ -109,8 +111,8 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ...onConnect,
     if: 'not serving',
     do: 'reply Closed',
-    row: 'turn[s|] {{peers}} away',
-    wording: 'turn[s|] {{peers}} away: not ready',
+    row: 'turn[s|] {{peers}} away: not ready',
+    action: 'turnAway',
     reason: 'because [it has|they have] no active ensemble leader',
     caption:
       '{{node, Node}} rejects {{from, node}}’s connection. It cannot serve clients until it has an active ensemble leader.',
@@ -130,6 +132,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
       '  on a follower: send Revalidate to the ensemble leader',
     ],
     row: 'check[s|] <a session|sessions>',
+    action: 'checkSession',
     caption: {
       by: 'isAsking',
       true: '{{from, Node}} reconnects with its existing session, so {{node, node}} asks the ensemble leader to revalidate it.',
@@ -146,6 +149,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
       'reply RevalidateReply{last proposed transaction}',
     ],
     row: 'check[s|] <a session|sessions>',
+    action: 'checkSession',
     caption: '{{node, Node}} {{action}} {{client, node}}’s session for {{from, node}}.',
     getValues: ({ step, message, after }) => {
       const { client, session } = message;
@@ -179,6 +183,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     if: 'the connection is unknown or an earlier packet is missing',
     do: 'reply Closed',
     row: 'close[s|] the connection to {{peers}}',
+    action: 'closeConnection',
     caption:
       'A message from {{from, node}} was lost or is out of date, so {{node, node}} closes the connection.',
   },
@@ -186,8 +191,8 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     group: 'On Gone',
     source: SERVER,
     do: 'drop the crashed client’s connection, but keep its session',
-    row: 'close[s|] the connection to {{peers}}',
-    wording: 'lose[s|] the connection to {{peers}}, but keep[s|] the session for now',
+    row: 'lose[s|] the connection to {{peers}}, but keep[s|] the session for now',
+    action: 'closeConnection',
     caption:
       '{{from, Node}} has crashed, so {{node, node}} closes the connection. The session stays open until it times out.',
   },
@@ -337,8 +342,7 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     ],
     priority: 1,
     importance: 'main',
-    row: 'expire[s|] <the session of {{clients, node}}|sessions>: no activity',
-    wording: 'expire[s|] <{{sessions}}|sessions>: no activity',
+    row: 'expire[s|] <{{sessions}}|sessions>: no activity',
     caption: {
       by: 'what',
       sessions_one:

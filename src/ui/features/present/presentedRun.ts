@@ -134,7 +134,7 @@ function tellFaults(app: App, faults: readonly KeyEvent[], stop?: Stop): Transla
   // That the leader loses its majority is for the class to find out.
   if (!isTogether || !stop?.step || !stop.kinds.includes('fault') || stop.event < last.until)
     return last.faultPhrase ?? last.phrase;
-  const row = formatRow(describeRow(app.session, stop.step)).replaceAll('; Node', '; node');
+  const row = formatRow(describeRow(app.session, stop.step, { capitals: 1 }));
   return { key: HIGHLIGHT_PHRASE_KEY, values: { say: `${row}.` } };
 }
 

@@ -69,4 +69,5 @@ export const presentation: WorkloadPresentationOptions = {
   decorations: () => [],
   underLeader: describeLeaderProblem,
   texts,
+  actions: { 'row.quiet.orchestrator.word.CheckReply': 'hear' },
 };

@@ -73,6 +73,7 @@ export const rules: RuleTable = {
     source: SUPERVISION_SOURCE,
     do: 'send CheckReply',
     row: 'answer[s|] <a health check|health checks>',
+    action: 'answerHealthCheck',
     caption: '{{node, Node}} answers the health check from {{from, node}} with CheckReply.',
   },
   'app:OR4': {
@@ -148,6 +149,7 @@ export const rules: RuleTable = {
     source: RESTART_SOURCE,
     do: 'send CheckReply',
     row: 'answer[s|] <a health check|health checks>',
+    action: 'answerHealthCheck',
     caption: '{{node, Node}} answers the health check from {{from, node}} with CheckReply.',
   },
 };

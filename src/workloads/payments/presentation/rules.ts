@@ -92,6 +92,7 @@ export const rules: RuleTable = {
     ],
     importance: 'detail',
     row: 'look[s|] up <invoice {{invoice}}|invoices>',
+    action: 'lookUp(invoice)',
     caption:
       '{{node, Node}} accepts the order and sends Lookup to check whether invoice {{invoice}} is paid.',
   },
@@ -101,6 +102,7 @@ export const rules: RuleTable = {
     if: [AT_STAGE, 'the invoice is paid'],
     lines: ['if the invoice is paid: send Paid to the customer'],
     row: 'find[s|] <invoice {{invoice}}|invoices> paid',
+    action: 'findInvoice(invoice)',
     caption:
       'Invoice {{invoice}} is already paid, so {{node, node}} just sends Paid to the customer.',
   },
@@ -111,6 +113,7 @@ export const rules: RuleTable = {
     do: 'else: process the order for workMs',
     importance: 'detail',
     row: 'process[es|] <invoice {{invoice}}|invoices>',
+    action: 'processInvoice(invoice)',
     caption: 'Invoice {{invoice}} was not marked as paid, so {{node, node}} starts processing it.',
   },
   'app:PY4': {
@@ -120,6 +123,7 @@ export const rules: RuleTable = {
     lines: ['send Charge{token, key} to the bank', '(leadership is not checked again)'],
     importance: 'detail',
     row: 'ask[s|] to charge <invoice {{invoice}}|invoices>',
+    action: 'askCharge(invoice)',
     reason: 'without checking who leads',
     caption:
       '{{node, Node}} sends Charge for invoice {{invoice}} without checking whether it is the leader.',
@@ -130,6 +134,7 @@ export const rules: RuleTable = {
     if: [AT_STAGE, 'the charge succeeded'],
     lines: ['if the charge succeeded: send Mark{token} to the database'],
     row: 'ask[s|] to mark <invoice {{invoice}}|invoices>',
+    action: 'askMark(invoice)',
     reason: 'because the bank has made the charge',
     caption:
       'The bank has charged invoice {{invoice}}, so {{node, node}} sends Mark to the database.',
@@ -150,6 +155,7 @@ export const rules: RuleTable = {
     if: [AT_STAGE, 'the invoice was marked'],
     lines: ['if the invoice was marked: send Paid to the customer'],
     row: 'confirm[s|] <invoice {{invoice}}|invoices>',
+    action: 'confirmInvoice(invoice)',
     reason: 'now charged and marked as paid',
     caption:
       'Invoice {{invoice}} is charged and marked as paid, so {{node, node}} sends Paid to the customer.',
@@ -159,6 +165,7 @@ export const rules: RuleTable = {
     source: RETRY_SOURCE,
     lines: ['after 2 × everyMs: abandon the job', '(the outcome is unknown)'],
     row: 'abandon[s|] <invoice {{invoice}}|invoices>',
+    action: 'abandonInvoice(invoice)',
     caption:
       '{{node, Node}} times out waiting for a reply about invoice {{invoice}}. It abandons the job without knowing the outcome.',
   },
@@ -180,6 +187,7 @@ export const rules: RuleTable = {
     lines: ['else if fence = bank and token < maxToken: reject'],
     importance: 'detail',
     row: 'reject[s|] {{peers}}: stale token',
+    action: 'rejectStaleToken',
     caption:
       '{{node, Node}} rejects the Charge from {{from, node}} because it has already seen a token higher than {{token}}.',
   },
@@ -190,6 +198,7 @@ export const rules: RuleTable = {
     do: 'else: charge; maxToken := max(maxToken, token); persist; reply',
     importance: 'detail',
     row: 'charge[s|] <invoice {{invoice}}|invoices>',
+    action: 'chargeInvoice(invoice)',
     reason: 'at the request of {{peers}}',
     caption: {
       by: 'hasToken',
@@ -209,6 +218,7 @@ export const rules: RuleTable = {
     lines: ['on Mark: if fence = database and token < maxToken: reject'],
     importance: 'detail',
     row: 'reject[s|] {{peers}}: stale token',
+    action: 'rejectStaleToken',
     caption:
       '{{node, Node}} rejects the Mark from {{from, node}} because it has already seen a token higher than {{token}}.',
   },
@@ -218,6 +228,7 @@ export const rules: RuleTable = {
     else: { of: 'PD2', if: passesFence('database') },
     do: 'else: mark the invoice as paid; persist; reply',
     row: 'mark[s|] <invoice {{invoice}}|invoices> paid',
+    action: 'markInvoice(invoice)',
     caption: '{{node, Node}} marks invoice {{invoice}} as paid.',
   },
   PC1: {
@@ -226,6 +237,7 @@ export const rules: RuleTable = {
     if: 'no invoice is open',
     lines: ['every everyMs: if no invoice is open, send a new Order to all servers'],
     row: 'order[s|] <invoice {{invoice}}|invoices>',
+    action: 'orderInvoice(invoice)',
     caption: {
       by: 'isSent',
       true: '{{node, Node}} sends an Order for invoice {{invoice}} to every server.',
@@ -239,6 +251,7 @@ export const rules: RuleTable = {
     do: 'else: resend the Order for the open invoice',
     importance: 'detail',
     row: 'order[s|] <invoice {{invoice}}|invoices> again',
+    action: 'orderInvoiceAgain(invoice)',
     caption: '{{node, Node}} has no confirmation for invoice {{invoice}}, so it resends the Order.',
     getValues: getOrderValues,
   },
@@ -249,6 +262,7 @@ export const rules: RuleTable = {
     lines: ['on Paid for the open invoice: close the invoice'],
     importance: 'detail',
     row: 'see[s|] <invoice {{invoice}}|invoices> paid',
+    action: 'seeInvoice(invoice)',
     caption: '{{node, Node}} receives confirmation that invoice {{invoice}} is paid.',
   },
 };

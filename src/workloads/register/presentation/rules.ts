@@ -102,6 +102,7 @@ export const rules: RuleTable = {
     do: 'if ready: store the value; persist; send Copy to all servers',
     importance: 'detail',
     row: 'accept[s|] <value {{value}}|values>',
+    action: 'acceptValue(value)',
     caption: {
       by: 'hasValue',
       true: '{{node, Node}} accepts the value {{value}} and sends Copy to the other servers.',
@@ -129,6 +130,7 @@ export const rules: RuleTable = {
     },
     do: 'if leadership must be confirmed: send Follow to all; wait for a quorum',
     row: 'check[s|] before <a read|reads>',
+    action: 'checkBeforeRead',
     caption:
       'Before answering the read, {{node, node}} sends Follow to confirm that it is still the leader.',
   },
@@ -150,6 +152,7 @@ export const rules: RuleTable = {
     ],
     importance: 'detail',
     row: 'return[s|] <value {{value}}|values>',
+    action: 'returnValue(value)',
     caption: { by: 'hasValue', true: '{{node, Node}} answers the read with the value {{value}}.' },
   },
   'app:RL7': {
@@ -159,6 +162,7 @@ export const rules: RuleTable = {
     do: 'send ReadReply{local value}',
     importance: 'detail',
     row: 'return[s|] <value {{value}}|values> unchecked',
+    action: 'returnValueUnchecked(value)',
     caption:
       '{{node, Node}} returns {{value}} from its local copy without contacting any other server.',
   },
@@ -216,6 +220,7 @@ export const rules: RuleTable = {
     if: ['no operation is pending', 'the random choice is a write'],
     lines: ['every everyMs, if idle, choose at random: send Write{new value}'],
     row: 'ask[s|] to write< {{value}}|>',
+    action: 'askWrite(value)',
     caption: { by: 'hasValue', true: '{{node, Node}} sends a Write with the value {{value}}.' },
   },
   RU2: {
@@ -233,6 +238,7 @@ export const rules: RuleTable = {
     lines: ['on a reply to the pending operation: complete the operation'],
     importance: 'detail',
     row: { true: 'read[s|] <value {{value}}|values>', other: 'complete[s|] <a write|writes>' },
+    action: { true: 'readValue(value)' },
     caption: {
       by: 'hasValue',
       true: '{{node, Node}} reads the value {{value}} from {{from, node}}.',
@@ -258,6 +264,7 @@ export const rules: RuleTable = {
     lines: ['after 2 × everyMs: time out (the outcome is unknown)'],
     importance: 'detail',
     row: 'get[s|] no reply',
+    action: 'getNoReply',
     caption:
       '{{node, Node}}’s request times out. The user cannot tell whether the operation took effect.',
   },

@@ -132,6 +132,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: HAS_INITIAL_LEADER_TEXT,
     lines: ['if the scenario sets an initial leader: c := leader; s := NORMAL'],
     row: { true: 'start[s|] as coordinator', other: 'start[s|] as [a follower|followers]' },
+    action: { other: 'startAsFollower' },
     caption: {
       by: 'leads',
       true: '{{node, Node}} is already the coordinator when the run starts.',
@@ -171,6 +172,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: expectStage('higher'),
     lines: ['on timeout T: assume the node is down; call the next node'],
     row: 'get[s|] no reply from {{down, node}}',
+    action: 'missReply',
     caption:
       '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. It sends AreYouThere to {{to, node}} next.',
   },
@@ -208,6 +210,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: expectStage('halting'),
     lines: ['on timeout T: assume the node is down; call the next node'],
     row: 'get[s|] no reply from {{down, node}}',
+    action: 'missReply',
     caption:
       '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. It sends Halt to {{to, node}} next.',
   },
@@ -309,6 +312,7 @@ export const rules: TypedRuleTable<State, Params> = {
       candidate: 'give[s|] way to {{peers}}',
       other: 'halt[s|] for {{peers}}',
     },
+    action: { leader: 'yield' },
     caption: {
       by: 'role',
       leader: '{{node, Node}} receives Halt from {{from, node}} and steps down as coordinator.',
@@ -328,6 +332,7 @@ export const rules: TypedRuleTable<State, Params> = {
       '  c := j; s := REORGANIZATION; reply',
     ],
     row: 'follow[s|] {{from, node}}',
+    action: 'follow',
     caption: '{{node, Node}} accepts {{from, node}}, the node that halted it, as its coordinator.',
   },
   NC5: {
@@ -363,6 +368,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: withCall('i is not waiting for this reply'),
     lines: ['on a late reply: ignore it'],
     row: 'ignore[s|] <a late reply|late replies>',
+    action: 'ignoreLateReply',
     caption: '{{node, Node}} ignores a late reply from {{from, node}}.',
   },
   DL2: {
@@ -409,6 +415,7 @@ export const rules: TypedRuleTable<State, Params> = {
     if: expectStage('checking'),
     lines: ['on timeout T: assume the node is down; call the next node'],
     row: 'get[s|] no reply from {{down, node}}',
+    action: 'missReply',
     caption: {
       by: 'isDone',
       true: '{{node, Node}} gets no reply from {{down, node}} and assumes it is down. It has now checked every node, and no election is needed.',

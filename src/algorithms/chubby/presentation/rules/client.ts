@@ -34,11 +34,11 @@ export const clientRules: RuleTable = {
     source: SESSION_SOURCE,
     if: 'seeking = false',
     lines: ['send WHO_IS_MASTER to the next replica; start the retry timer'],
-    row: 'ask[s|] {{to, node}} who is master',
-    wording: {
+    row: {
       true: 'give[s|] up [its|their] session, and look[s|] for the master',
       other: 'look[s|] for the master among the servers',
     },
+    action: 'askWhoMaster',
     unlisted: 'repeats',
     reason: {
       true: 'because the grace period is over',
@@ -179,6 +179,7 @@ export const clientRules: RuleTable = {
     if: [HAS_SESSION, 'epoch > my epoch'],
     lines: ['if the epoch is newer: adopt it; resend KEEPALIVE'],
     row: 'learn[s|] of the failover< (epoch {{epoch}})|>',
+    action: 'learnFailover(epoch)',
     reason: 'and resend[s|] [its|their] KeepAlive',
     caption: '{{node, Node}} learns that epoch {{epoch}} has started and resends its KeepAlive.',
   },

@@ -54,6 +54,7 @@ export const masterRules: RuleTable = {
       '2. until then, answer only master location requests',
     ],
     row: 'start[s|] <epoch {{epoch}}|new epochs>',
+    action: 'startEpoch(epoch)',
     caption:
       '{{node, Node}} starts epoch {{epoch}} and replicates the new epoch number before serving clients.',
     getValues: readEpoch,
@@ -67,6 +68,7 @@ export const masterRules: RuleTable = {
       '5. send a failover event to every session',
     ],
     row: 'announce[s|] <epoch {{epoch}}|new epochs>',
+    action: 'announceEpoch(epoch)',
     caption:
       'Epoch {{epoch}} is committed. {{node, Node}} notifies every client that it is the new master.',
     getValues: readEpoch,
@@ -108,6 +110,7 @@ export const masterRules: RuleTable = {
     if: [IS_MASTER, 'stage = elected or epoch'],
     lines: ['if the new epoch is not committed yet: hold the call'],
     row: 'hold[s|] <a KeepAlive|KeepAlives>',
+    action: 'holdKeepalive',
     caption:
       '{{node, Node}} holds the KeepAlive from {{from, node}} until its new epoch is committed.',
   },
@@ -146,6 +149,7 @@ export const masterRules: RuleTable = {
     ifNamed: ADMISSION_CONDITIONS,
     do: 'hold the call until the lease is about to expire or an event occurs',
     row: 'hold[s|] <a KeepAlive|KeepAlives>',
+    action: 'holdKeepalive',
     caption:
       '{{from, Node}} has sent a KeepAlive. {{node, Node}} holds it until the session lease is about to expire or there is an event to deliver.',
   },
@@ -205,10 +209,6 @@ export const masterRules: RuleTable = {
     do: 'else: reject the call (lock unavailable or sequencer invalid)',
     row: {
       false: 'reject[s|] <a stale write|stale writes>',
-      other: '[denies|deny] {{peers}} the lock',
-    },
-    wording: {
-      false: 'reject[s|] <a stale write|stale writes>',
       other: '[denies|deny] {{peers}} the lock: not available',
     },
     unlisted: 'repeats',
@@ -242,9 +242,7 @@ export const masterRules: RuleTable = {
     if: 'holder = session',
     lines: ['if the session held the lock: do not grant it for lockDelayMs'],
     importance: 'main',
-    row: 'end[s|] the holder’s session: nobody gets the lock for now',
-    wording:
-      'end[s|] {{client, node}}’s silent {{kind}}, and withhold[s|] the lock in case {{client, node}} is still working',
+    row: 'end[s|] {{client, node}}’s silent <{{kind}}|session>, and withhold[s|] the lock in case {{client, node}} is still working',
     priority: 1,
     caption:
       'Without KeepAlives, {{client, node}}’s {{kind}} expires. {{node, Node}} takes the lock back and starts a lock-delay of {{delayMs, duration}}.',
@@ -260,8 +258,7 @@ export const masterRules: RuleTable = {
     lines: ['notify all sessions that the lock is free'],
     priority: 1,
     importance: 'main',
-    row: 'offer[s|] the lock again: lock-delay over',
-    wording: 'offer[s|] the lock again: the wait (lock-delay) is over',
+    row: 'offer[s|] the lock again: the wait (lock-delay) is over',
     caption: 'The lock-delay has ended, so {{node, node}} tells the clients that the lock is free.',
   },
 };

@@ -122,9 +122,7 @@ export const replicaRules: RuleTable = {
     ...onVote,
     if: ['role = candidate', MY_BALLOT, 'granted = true'],
     lines: ['if granted: count the vote; keep the newest database'],
-    row: 'count[s|] <a vote|votes>< from {{peers}}|>',
-    wording:
-      'count[s|] <a vote|votes>< from {{peers}}|>< ([has|have] {{votes, last}}, need[s|] {{needed}})|>',
+    row: 'count[s|] <a vote|votes>< from {{peers}}|>< ([has|have] {{votes, last}}, need[s|] {{needed}})|>',
     reason: 'and [has|have] no majority yet',
     caption: '{{node, Node}} needs {{needed}} votes and has {{votes}} so far.',
     getValues: readVotes,
@@ -159,9 +157,7 @@ export const replicaRules: RuleTable = {
       '  after 3 split votes without a master: add leaseMs to the backoff',
     ],
     importance: 'main',
-    row: '[is|are] free to vote: promise expired',
-    wording:
-      '[is|are] free to vote: [its|their] promise[|s] <to back {{former, node}}|from the last election> expired',
+    row: '[is|are] free to vote: [its|their] promise[|s] <to back {{former, node}}|from the last election> expired',
     reason: 'without a renewal',
     caption:
       '{{node, Node}}’s promise expires without a renewal from a master. It waits for a random backoff before requesting votes.',
@@ -244,8 +240,7 @@ export const replicaRules: RuleTable = {
     source: CELL_SOURCE,
     if: [IS_MASTER, MY_BALLOT, 'majority version > committed'],
     lines: ['if a majority has stored a newer version: commit it; send pending replies'],
-    row: '[has|have] stored <the change|changes> on a majority',
-    wording: 'commit[s|] <the change|changes>: stored on a majority',
+    row: 'commit[s|] <the change|changes>: stored on a majority',
     reason: 'so the clients can rely on the result',
     caption: 'A majority has stored {{node, node}}’s write, so the write is committed.',
   },

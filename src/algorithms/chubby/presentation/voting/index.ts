@@ -98,6 +98,7 @@ export const voting: SpecialCaseDefinition = {
       WRITE: { label: 'New epoch', initial: 'W', ...QUIET },
       WRITE_ACK: { label: 'Epoch stored', initial: 'WA', ...QUIET },
     },
+    actions: { 'row.quiet.word.WRITE_ACK.own': 'storeEpoch' },
     importances: { 'quiet.word.RENEW': 'main' },
     timers: { ...shared.timers, wait: { label: 'restart wait' } },
     routine: isRoutine,

@@ -41,7 +41,8 @@ const changes = {
   },
   VR1: {
     importance: 'main',
-    wording: { promised: REFUSES_PROMISED, self: REFUSES_PROMISED },
+    row: { promised: REFUSES_PROMISED, self: REFUSES_PROMISED, other: 'refuse[s|] {{peers}}' },
+    action: 'refuse',
     reason: {
       promised: 'because [it is|they are] still promised to <{{promisedTo, node}}|other nodes>',
       self: 'because [it has|each has] voted for itself',
@@ -84,16 +85,14 @@ const changes = {
   },
   VO2: { importance: 'minor' },
   VO3: {
-    row: '[is|are] elected master by a majority',
-    wording: '[is|are] elected master< with {{votes}} of {{total}} votes| by a majority>',
+    row: '[is|are] elected master< with {{votes}} of {{total}} votes| by a majority>',
     reason: 'and announce[s|] the result',
     caption:
       '{{node, Node}} has a majority, {{votes}} of {{total}} votes, so it becomes the master and announces this.',
   },
   RN1: {
     importance: 'main',
-    row: 'ask[s|] to renew [its|their] lease',
-    wording: 'ask[s|] for new promises before [its|their] lease as master ends',
+    row: 'ask[s|] for new promises before [its|their] lease as master ends',
     caption: '{{node, Node}}’s lease is running down, so it asks for votes again with RENEW.',
   },
   RN2: {
@@ -109,8 +108,11 @@ const changes = {
   },
   RN3: {
     importance: { false: 'main' },
-    row: 'extend[s|] [its|their] lease',
-    wording: { false: 'stay[s|] master: a majority promised again' },
+    row: {
+      false: 'stay[s|] master: a majority promised again',
+      other: 'extend[s|] [its|their] lease',
+    },
+    action: 'extendLease',
     unlisted: { true: 'always' },
     reason: 'because a majority has promised again',
     caption: {
@@ -151,6 +153,7 @@ const changes = {
     lines: ['epoch := epoch + 1; store it on a majority'],
     importance: 'minor',
     row: 'start[s|] <epoch {{epoch}}|new epochs>',
+    action: 'startEpoch(epoch)',
     caption:
       '{{node, Node}} numbers its time as the master: it sends epoch {{epoch}} to the replicas.',
   },
@@ -159,6 +162,7 @@ const changes = {
     lines: ['the takeover is then complete'],
     importance: 'minor',
     row: 'commit[s|] <epoch {{epoch}}|new epochs>',
+    action: 'commitEpoch(epoch)',
     caption: 'A majority has stored {{node, node}}’s epoch number, {{epoch}}.',
   },
   WR1: {
@@ -168,6 +172,7 @@ const changes = {
   WR2: {
     importance: 'minor',
     row: 'store[s|] the epoch',
+    action: 'storeEpoch',
     caption: '{{node, Node}} stores {{from, node}}’s epoch number.',
   },
   WR4: { lines: ['if a majority has stored a newer version: commit it'] },

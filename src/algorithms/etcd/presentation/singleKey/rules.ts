@@ -51,10 +51,11 @@ const clientRules = {
     do: 'else: follow the node that the key names; watch the key',
     importance: 'detail',
     row: {
-      other: 'find[s|] {{holder, node}} in the key and watch[es|] it',
+      false: 'find[s|] {{holder, node}} in the key, and watch[es|] the key',
       true: 'wait[s|] for [its|their] old lease',
+      other: 'find[s|] {{holder, node}} in the key and watch[es|] it',
     },
-    wording: { false: 'find[s|] {{holder, node}} in the key, and watch[es|] the key' },
+    action: { false: 'watchKey', other: 'watchKey' },
     reason: { false: 'to learn when it is deleted' },
     caption: {
       by: 'isOwnName',
@@ -95,8 +96,10 @@ const clientRules = {
   DO1: {
     ...queue.DO1,
     do: 'step down; start a new session',
-    row: { leader: 'step[s|] down: lease ended', other: 'see[s|] [its|their] lease end' },
-    wording: { leader: 'notice[s|] that [its|their] lease has ended, and step[s|] down' },
+    row: {
+      leader: 'notice[s|] that [its|their] lease has ended, and step[s|] down',
+      other: 'see[s|] [its|their] lease end',
+    },
     caption: {
       by: 'role',
       leader:
@@ -149,7 +152,7 @@ const clientRules = {
 const KEY_EXPIRED =
   '{{holder, Node}}’s {{lease}} has expired, so {{node, node}} deletes the key and tells the watchers.';
 const DELETES_KEY = 'delete[s|] {{holder, node}}’s key: lease ended';
-const DELETES_KEY_OF_LEASE = 'delete[s|] {{holder, node}}’s key: {{lease}} ended';
+const DELETES_KEY_OF_LEASE = 'delete[s|] {{holder, node}}’s key: <{{lease}}|lease> ended';
 
 /** The key's lease is an old one if its owner has restarted, and has been granted another. */
 function nameLease({ database }: SingleKeyServerState): string {
@@ -191,8 +194,8 @@ const serverRules = {
     do: 'delete the key',
     priority: 2,
     importance: 'main',
-    row: DELETES_KEY,
-    wording: { expire: DELETES_KEY_OF_LEASE },
+    row: { expire: DELETES_KEY_OF_LEASE, other: DELETES_KEY },
+    action: 'deleteKey',
     caption: {
       by: 'cause',
       expire: KEY_EXPIRED,
@@ -260,8 +263,8 @@ const serverRules = {
     ...queue.LE1,
     priority: 3,
     importance: { key: 'main' },
-    row: { key: DELETES_KEY, other: queue.LE1.row },
-    wording: { key: DELETES_KEY_OF_LEASE },
+    row: { key: DELETES_KEY_OF_LEASE, other: queue.LE1.row },
+    action: { key: 'deleteKey' },
     caption: { ...queue.LE1.caption, key: KEY_EXPIRED },
     getValues: ({ before, after }) => {
       const holder = findLeaderKey(before.database)?.value ?? null;

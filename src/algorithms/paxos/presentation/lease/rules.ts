@@ -85,6 +85,7 @@ export const rules = {
     lines: ['on start, if i is a proposer: start a round after proposeAt'],
     if: 'i is a proposer',
     row: { true: 'ask[s|] if the lease is free', other: 'start[s|] and wait[s|]' },
+    action: { true: 'askForLease' },
     caption: {
       by: 'startsRound',
       true: '{{node, Node}} starts and sends Prepare to all acceptors to find out whether the lease is free.',
@@ -122,6 +123,7 @@ export const rules = {
     lines: ['if the scenario names a holder: start as if all had just accepted it'],
     if: 'the scenario names a holder',
     row: { true: 'start[s|] with the lease', other: 'start[s|] as [a follower|followers]' },
+    action: { other: 'startAsFollower' },
     caption: {
       by: 'isHolder',
       true: 'The run starts with {{node, node}} already holding the lease.',
@@ -139,6 +141,7 @@ export const rules = {
     lines: ['when the retry timer fires: start a round'],
     if: 'i is a proposer',
     row: { true: 'ask[s|] to extend [its|their] lease', other: 'ask[s|] if the lease is free' },
+    action: { true: 'askExtendLease', other: 'askForLease' },
     reason: 'with Prepare to all acceptors',
     caption: {
       by: 'isHolder',
@@ -153,6 +156,7 @@ export const rules = {
     lines: ['when the extend timer fires, if i holds the lease: start a round'],
     if: 'i holds the lease',
     row: 'ask[s|] to extend [its|their] lease',
+    action: 'askExtendLease',
     caption: '{{node, Node}} tries to extend its lease and sends Prepare to all acceptors.',
   },
   LPR1: {
@@ -234,6 +238,7 @@ export const rules = {
     lines: ['if the reply is from another round, a duplicate or late: ignore it'],
     if: defineCondition('the reply is from another round, a duplicate or late', formatRound),
     row: 'ignore[s|] <a late reply|late replies>',
+    action: 'ignoreLateReply',
     caption: '{{node, Node}} ignores a late PrepareReply from {{asker, node}}.',
   },
   LPP1: {
@@ -363,6 +368,7 @@ export const rules = {
     lines: ['on Prepare(b) or Propose(b), b < promised: reply Nack if nack is on'],
     if: compareBallots('b < promised'),
     row: { true: 'refuse[s|] {{peers}}: low ballot', other: 'ignore[s|] {{peers}}: low ballot' },
+    action: { true: 'refuseLowBallot', other: 'ignoreLowBallot' },
     reason: 'because [it has|they have] promised a higher ballot',
     caption: {
       by: 'nack',
@@ -419,6 +425,7 @@ export const rules = {
       ),
     },
     row: 'follow[s|] {{from, node}}',
+    action: 'follow',
     reason: 'which holds the lease',
     caption:
       '{{node, Node}} learns that {{from, node}} holds the lease, so it follows {{from, node}} and does not request the lease.',

@@ -72,6 +72,7 @@ export const rules = {
     source: DESIGN_CHOICE,
     do: 'on restart: reload the persistent state, then do the same',
     row: { true: '[has|have] nothing to recover', other: 'recover[s|] from disk' },
+    action: { other: 'recover' },
     caption: {
       by: 'isEmpty',
       true: '{{node, Node}} restarts and finds no promise or chosen value on its disk.',
@@ -89,6 +90,7 @@ export const rules = {
     source: 'scenario',
     do: 'if the scenario specifies logs, promises or a leader: start with them',
     row: { leader: 'start[s|] as leader', other: 'start[s|] as [a follower|followers]' },
+    action: { other: 'startAsFollower' },
     caption: {
       by: 'role',
       none: '{{node, Node}} starts with the log that the scenario specifies.',
@@ -112,6 +114,7 @@ export const rules = {
     ],
     if: 'role is not leader',
     row: 'start[s|] <ballot {{b}}|ballots>',
+    action: 'startBallot(b)',
     caption: {
       by: 'writes',
       false:
@@ -163,6 +166,7 @@ export const rules = {
     lines: ['on Prepare(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
     row: 'refuse[s|] {{peers}}: low ballot',
+    action: 'refuseLowBallot',
     reason: 'because [it has|they have] promised <ballot {{maxBal}}|a higher ballot>',
     caption:
       '{{node, Node}} rejects Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
@@ -174,6 +178,7 @@ export const rules = {
     else: { of: 'MPP1', if: 'b <= maxBal' },
     if: UNANSWERED,
     row: 'ignore[s|] {{peers}}: low ballot',
+    action: 'ignoreLowBallot',
     caption:
       '{{node, Node}} ignores Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
@@ -279,6 +284,7 @@ export const rules = {
     ],
     if: defineEquality('role', 'leader'),
     row: 'propose[s|] <slot {{slot}}|slots>',
+    action: 'proposeSlot(slot)',
     caption:
       'The leader, {{node, node}}, assigns the request to slot {{slot}} and sends Accept to all acceptors.',
     getValues: ({ before }) => ({ slot: before.nextSlot }),
@@ -289,6 +295,7 @@ export const rules = {
     lines: ['on a client request, otherwise: reject it and name the leader'],
     else: { of: 'MCR1', if: 'role is not leader' },
     row: 'reject[s|] <a request|requests>',
+    action: 'rejectRequest',
     caption: {
       by: 'knowsLeader',
       false:
@@ -307,6 +314,7 @@ export const rules = {
     ],
     if: 'b >= maxBal',
     row: 'accept[s|] <slot {{slot}}|slots>',
+    action: 'acceptSlot(slot)',
     reason: 'in <ballot {{b}}|the leader’s ballot>',
     caption: {
       by: 'writes',
@@ -322,6 +330,7 @@ export const rules = {
     lines: ['on Accept(b), if b < maxBal and nack is on: reply Nack(b, maxBal)'],
     if: ['b < maxBal', 'nack is on'],
     row: 'refuse[s|] {{peers}}: low ballot',
+    action: 'refuseLowBallot',
     reason: 'because [it has|they have] promised <ballot {{maxBal}}|a higher ballot>',
     caption:
       '{{node, Node}} rejects the Accept for slot {{slot}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
@@ -333,6 +342,7 @@ export const rules = {
     else: { of: 'MAC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
     row: 'ignore[s|] {{peers}}: low ballot',
+    action: 'ignoreLowBallot',
     reason: 'because [it has|they have] promised <ballot {{maxBal}}|a higher ballot>',
     caption:
       '{{node, Node}} silently ignores the Accept for slot {{slot}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
@@ -358,6 +368,7 @@ export const rules = {
     ],
     if: 'acceptances >= majority',
     row: '[has|have] a majority for <slot {{slot}}|slots>',
+    action: 'chooseSlot(slot)',
     caption: {
       by: 'hasPeers',
       false: 'A majority has accepted {{value}} for slot {{slot}}, so that value is chosen.',
@@ -377,6 +388,7 @@ export const rules = {
       if: defineCondition('i is not the leader of b, or slot is not pending', formatPending),
     },
     row: 'ignore[s|] <a late reply|late replies>',
+    action: 'ignoreLateReply',
     caption: '{{node, Node}} ignores a late Accepted message for slot {{slot}}.',
   },
   MCH1: {
@@ -385,6 +397,7 @@ export const rules = {
     lines: ['on Chosen(b, slot, value), if slot is new: add it to the ledger'],
     if: 'slot is not in the ledger',
     row: 'learn[s|] <slot {{slot}}|slots>',
+    action: 'learnSlot(slot)',
     reason: 'now that the value is chosen',
     caption: {
       by: 'hasGap',
@@ -404,6 +417,7 @@ export const rules = {
     lines: ['on any other Chosen: ignore it'],
     else: { of: 'MCH1', if: 'slot is in the ledger' },
     row: 'already know[s|] <slot {{slot}}|the slots>',
+    action: 'alreadyKnow(slot)',
     caption: '{{node, Node}} already knows the value chosen for slot {{slot}}.',
   },
   MHB1: {
@@ -434,6 +448,7 @@ export const rules = {
     ],
     if: 'b >= maxBal and b >= the leader’s ballot',
     row: 'follow[s|] {{leader, node}}',
+    action: 'follow',
     reason: 'whose ballot is the highest that [it knows|they know]',
     caption:
       '{{node, Node}} receives a Heartbeat for ballot {{b}} and recognizes {{leader, node}} as the leader.',
@@ -465,6 +480,7 @@ export const rules = {
     lines: ['on HeartbeatReply(b, ledger), if the follower is up to date: do nothing'],
     if: 'follower’s ledger >= ledger at last heartbeat',
     row: 'hear[s|] from {{peers}}',
+    action: 'hear',
     caption:
       '{{node, Node}} learns from a HeartbeatReply that {{from, node}}’s ledger is up to date.',
   },
@@ -483,6 +499,7 @@ export const rules = {
     lines: ['on HeartbeatReply for another ballot: ignore it'],
     if: 'i is not the leader of b',
     row: 'ignore[s|] <a late reply|late replies>',
+    action: 'ignoreLateReply',
     caption:
       '{{node, Node}} ignores a HeartbeatReply because it is no longer the leader in ballot {{b}}.',
   },

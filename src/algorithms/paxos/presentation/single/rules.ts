@@ -31,8 +31,8 @@ const LEARN = 'Learner';
 
 const KNOWS = 'i knows the chosen value';
 const DOES_NOT_KNOW = 'i does not know the chosen value';
-const REPORTS = 'promise[s|] {{peers}}, report[s|] value {{vVal}}';
-const DECIDES = 'decide[s|] on value {{v}}';
+const REPORTS = 'promise[s|] {{peers}}, report[s|] <value {{vVal}}|values>';
+const DECIDES = 'decide[s|] on <value {{v}}|values>';
 const LEARNS =
   '{{node, Node}} learns that a majority has accepted the value {{v}} in ballot {{b}}, and decides on that value.';
 const ANNOUNCES =
@@ -67,6 +67,7 @@ export const rules = {
     lines: ['on restart, if i is a proposer: start the retry timer'],
     if: 'i is a proposer',
     row: '[does|do] not know the result',
+    action: 'lackResult',
     caption: {
       by: 'ms',
       null: '{{node, Node}} restarts without knowing the chosen value.',
@@ -81,6 +82,7 @@ export const rules = {
     lines: ['on restart, otherwise: act only as acceptor and learner'],
     else: { of: 'ST3', if: 'i is not a proposer' },
     row: '[does|do] not know the result',
+    action: 'lackResult',
     caption:
       '{{node, Node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
   },
@@ -90,6 +92,7 @@ export const rules = {
     lines: ['if the scenario names a leader: start with it already chosen'],
     if: 'the scenario names a leader',
     row: { true: 'start[s|] as leader', other: 'start[s|] as [a follower|followers]' },
+    action: { other: 'startAsFollower' },
     caption: {
       by: 'isChosen',
       true: 'The run starts with the value {{node}} already chosen, so {{node, node}} is the leader.',
@@ -126,6 +129,7 @@ export const rules = {
     ],
     importance: 'detail each',
     row: 'start[s|] <ballot {{b}}|ballots>',
+    action: 'startBallot(b)',
     reason: 'and send[s|] Prepare to all acceptors',
     caption: {
       by: 'cause',
@@ -161,12 +165,8 @@ export const rules = {
     ],
     if: 'b > maxBal',
     importance: 'main each',
-    row: {
-      value: 'promise[s|] {{peers}}, report[s|] {{vVal, node}}',
-      valueWrites: 'promise[s|] {{peers}}, report[s|] {{vVal, node}}',
-      other: 'promise[s|] {{peers}}',
-    },
-    wording: { value: REPORTS, valueWrites: REPORTS },
+    row: { value: REPORTS, valueWrites: REPORTS, other: 'promise[s|] {{peers}}' },
+    action: { value: 'promiseReport', valueWrites: 'promiseReport' },
     reason: 'and will reject <ballots below {{b}}|lower ballots>',
     caption: {
       by: 'reply',
@@ -192,6 +192,7 @@ export const rules = {
     if: ['b < maxBal', 'nack is on'],
     importance: 'detail each',
     row: 'refuse[s|] {{peers}}: low ballot',
+    action: 'refuseLowBallot',
     reason: 'because [it has|they have] promised <ballot {{maxBal}}|a higher ballot>',
     caption:
       '{{node, Node}} rejects Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
@@ -205,6 +206,7 @@ export const rules = {
       b === maxBal ? 'already promised' : formatNackSetting(nack),
     ),
     row: 'ignore[s|] {{peers}}: low ballot',
+    action: 'ignoreLowBallot',
     caption:
       '{{node, Node}} ignores Prepare({{b}}) from {{from, node}} because it has already promised ballot {{maxBal}}.',
   },
@@ -240,8 +242,7 @@ export const rules = {
     ],
     if: ['promises >= majority', 'a value is reported'],
     importance: 'main each',
-    row: 'must propose {{v, node}}',
-    wording: 'must propose value {{v}}',
+    row: 'must propose <value {{v}}|reported values>',
     caption:
       'A majority has promised ballot {{b}}. The latest value reported is {{v}}, from ballot {{vBal}}, so {{node, node}} must propose that value.',
     getValues: ({ after }) => ({
@@ -267,8 +268,7 @@ export const rules = {
     ],
     if: 'b >= maxBal',
     importance: 'main each',
-    row: 'accept[s|] {{v, node}}',
-    wording: 'accept[s|] value {{v}}',
+    row: 'accept[s|] <value {{v}}|values>',
     reason: 'in <ballot {{b}}|the proposer’s ballot>',
     caption: {
       by: 'reply',
@@ -289,6 +289,7 @@ export const rules = {
     if: ['b < maxBal', 'nack is on'],
     importance: 'detail each',
     row: 'refuse[s|] {{peers}}: low ballot',
+    action: 'refuseLowBallot',
     reason: 'because [it has|they have] promised <ballot {{maxBal}}|a higher ballot>',
     caption:
       '{{node, Node}} rejects the value {{v}} in ballot {{b}} with a Nack because it has already promised ballot {{maxBal}}.',
@@ -300,6 +301,7 @@ export const rules = {
     else: { of: 'AC1', if: 'b < maxBal' },
     if: NACK_IS_OFF,
     row: 'ignore[s|] {{peers}}: low ballot',
+    action: 'ignoreLowBallot',
     caption:
       '{{node, Node}} silently ignores the value {{v}} in ballot {{b}} because it has already promised ballot {{maxBal}}.',
   },
@@ -354,12 +356,8 @@ export const rules = {
     lines: ['  if a majority has accepted ballot b: v is chosen; leader := v'],
     if: 'acceptances in b >= majority',
     importance: 'main each',
-    row: {
-      self: 'decide[s|] on [its own name|their own names]',
-      selfAnnounced: 'decide[s|] on [its own name|their own names]',
-      other: 'decide[s|] on {{v, node}}',
-    },
-    wording: DECIDES,
+    row: DECIDES,
+    action: { self: 'decideOnSelf', selfAnnounced: 'decideOnSelf', other: 'decide' },
     caption: {
       by: 'outcome',
       self: LEARNS,
@@ -385,6 +383,7 @@ export const rules = {
     lines: ['on Accepted, if a value is already learned: ignore it'],
     else: { of: 'AD1', if: KNOWS },
     row: 'already know[s|] the result',
+    action: 'alreadyKnowResult',
     caption: '{{node, Node}} already knows that the value {{chosen}} is chosen.',
   },
   CH2: {
@@ -393,8 +392,8 @@ export const rules = {
     lines: ['on Chosen(b, v), if no value is learned yet: leader := v'],
     if: DOES_NOT_KNOW,
     importance: 'detail each',
-    row: 'decide[s|] on {{v, node}}',
-    wording: DECIDES,
+    row: DECIDES,
+    action: 'decide',
     reason: 'because {{peers}} announced it',
     caption:
       '{{node, Node}} learns from {{from, node}} that the value {{v}} was chosen in ballot {{b}}, and decides on it.',
@@ -405,6 +404,7 @@ export const rules = {
     lines: ['on any other Chosen: ignore it'],
     else: { of: 'CH2', if: KNOWS },
     row: 'already know[s|] the result',
+    action: 'alreadyKnowResult',
     caption: '{{node, Node}} already knows that the value {{chosen}} is chosen.',
   },
 } satisfies TypedRuleTable<SingleState, SingleParams>;

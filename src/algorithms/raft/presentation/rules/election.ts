@@ -40,6 +40,7 @@ const startupRules = {
       'start the election timer with a random timeout in [min, max]',
     ],
     row: 'start[s|] as [a follower|followers]',
+    action: 'startAsFollower',
     reason: 'and wait[s|] to hear from a leader',
     caption: '{{node, Node}} starts as a follower and waits to hear from a leader.',
   },
@@ -52,6 +53,7 @@ const startupRules = {
       '  the leader sends AppendEntries to all other servers, which follow it',
     ],
     row: { self: 'start[s|] as leader', other: 'start[s|] as [a follower|followers]' },
+    action: { other: 'startAsFollower' },
     caption: {
       by: 'leader',
       self: '{{node, Node}} starts as the leader of term {{term}}.',
@@ -72,6 +74,7 @@ const startupRules = {
       nothing: '[has|have] nothing to recover',
       other: 'recover[s|] <term {{term}}|from disk>',
     },
+    action: { other: 'recoverTerm(term)' },
     reason: 'but [does|do] not know the leader yet',
     caption: {
       by: 'kept',
@@ -115,6 +118,14 @@ const startupRules = {
       'candidate follows': 'give[s|] up and follow[s|] {{from, node}}',
       'precandidate follows': 'give[s|] up and follow[s|] {{from, node}}',
       other: 'see[s|] <term {{term}}|a later term> and give[s|] up',
+    },
+    action: {
+      follower: 'moveToTerm(term)',
+      leader: 'stepDownForTerm(term)',
+      'leader follows': 'yield',
+      'candidate follows': 'giveUpAndFollow',
+      'precandidate follows': 'giveUpAndFollow',
+      other: 'giveUpTerm(term)',
     },
     reason: 'because a higher term takes precedence',
     caption: {
@@ -183,13 +194,11 @@ const candidacyRules = {
     ],
     importance: 'main',
     row: {
-      early: '[starts an election|start elections] early',
-      other: '[starts an election|start elections]< for term {{term}}|>',
-    },
-    wording: {
       early: 'time[s|] out early and [starts an election|start elections]< for term {{term}}|>',
       voted: 'hear[s|] of no winner, and start[s|] <term {{term}}|a new term>',
+      other: '[starts an election|start elections]< for term {{term}}|>',
     },
+    action: { voted: 'startElection(term)', other: 'startElection(term)' },
     reason: {
       early: '',
       voted: '',
@@ -267,6 +276,7 @@ const votingRules = {
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
     row: 'refuse[s|] {{peers}}: old term',
+    action: 'refuseOldTerm',
     reason: 'whose term is out of date',
     caption:
       "{{node, Node}} rejects {{from, node}}'s vote request for term {{asked}} because it is already in term {{term}}.",
@@ -281,6 +291,7 @@ const votingRules = {
       leader: 'step[s|] down, but refuse[s|] {{peers}}',
       other: 'refuse[s|] {{peers}}: log behind',
     },
+    action: { other: 'refuseLogBehind' },
     reason: 'because [its own log is|their logs are] more up-to-date',
     caption: {
       by: 'role',
@@ -381,6 +392,7 @@ const voteCountingRules = {
     do: 'ignore',
     importance: 'minor',
     row: 'ignore[s|] <a late reply|late replies>',
+    action: 'ignoreLateReply',
     reason: 'because that election is over',
     caption: {
       by: 'role',
@@ -395,15 +407,12 @@ const voteCountingRules = {
     do: 'count the first reply from each voter in this term',
     importance: 'minor',
     row: {
-      true: 'count[s|] <a vote|votes>< from {{peers}}|>',
-      again: 'count[s|] <a vote|votes>< from {{peers}}|>',
+      true: 'count[s|] <a vote|votes>< from {{peers}}|>< ([has|have] {{yes, last}}, need[s|] {{majority}})|>',
+      again: 'ignore[s|] <a repeated vote|repeated votes>',
       false: '[is|are] refused< by {{peers}}|>',
       other: 'count[s|] <a reply|replies>',
     },
-    wording: {
-      true: 'count[s|] <a vote|votes>< from {{peers}}|>< ([has|have] {{yes, last}}, need[s|] {{majority}})|>',
-      again: 'ignore[s|] <a repeated vote|repeated votes>',
-    },
+    action: { true: 'countVote', again: 'countVote', other: 'countReply' },
     reason: 'and [has|have] not counted a majority yet',
     caption: {
       by: 'how',
@@ -427,11 +436,11 @@ const voteCountingRules = {
     lines: ['if a majority of voters have granted their vote: become leader'],
     priority: 1,
     importance: 'main',
-    row: '[is|are] elected leader',
-    wording: {
+    row: {
       true: '[is|are] elected leader',
       other: '[is|are] elected leader< with {{yes}} of {{voters}} votes|>',
     },
+    action: 'winElection',
     reason: { true: 'by both majorities', other: 'which is a majority' },
     caption: {
       by: 'isJoint',

@@ -61,6 +61,7 @@ export const membershipRules = {
     if: 'a leadership transfer or another membership change is in progress',
     do: 'reject',
     row: 'reject[s|] the change for now',
+    action: 'postponeChange',
     caption: {
       by: 'transferee',
       null: '{{node, Node}} rejects the membership change because the previous one is not committed yet. Only one is allowed at a time.',
@@ -87,6 +88,7 @@ export const membershipRules = {
     ],
     priority: 2,
     row: 'reject[s|] the change for now',
+    action: 'postponeChange',
     caption:
       '{{node, Node}} must commit an entry from its current term ({{term}}) before it can change the membership.',
   },
@@ -111,6 +113,7 @@ export const membershipRules = {
       joint: 'enter[s|] joint consensus',
       other: 'change[s|] the voters',
     },
+    action: { removed: 'remove', dropped: 'remove' },
     caption: {
       by: 'what',
       added:

@@ -41,6 +41,7 @@ export const preVoteRules = {
     if: 'message.term < currentTerm',
     do: 'reject; reply with currentTerm',
     row: 'refuse[s|] {{peers}}: old term',
+    action: 'refuseOldTerm',
     caption:
       "{{node, Node}} rejects {{from, node}}'s PreVote for term {{asked}} because it is already in term {{term}}.",
   },
@@ -68,6 +69,7 @@ export const preVoteRules = {
     if: "the candidate's log is less up-to-date than the voter's",
     do: 'reject',
     row: 'refuse[s|] {{peers}}: log behind',
+    action: 'refuseLogBehind',
     reason: 'because [its own log is|their logs are] more up-to-date',
     caption:
       "{{node, Node}} rejects {{from, node}}'s PreVote because its own log is more up-to-date (term {{ownTerm}}, index {{ownIndex}} vs. term {{askedTerm}}, index {{askedIndex}}).",
@@ -103,6 +105,7 @@ export const preVoteRules = {
     if: 'not pre-candidate, or the pre-vote was granted for a different term',
     do: 'ignore',
     row: 'ignore[s|] <a late reply|late replies>',
+    action: 'ignoreLateReply',
     reason: 'because that pre-vote is over',
     caption:
       '{{node, Node}} ignores the reply from {{from, node}} because that pre-vote round has ended.',
@@ -115,6 +118,7 @@ export const preVoteRules = {
       false: '[is|are] refused a pre-vote',
       other: 'count[s|] <a reply|replies>',
     },
+    action: { other: 'countReply' },
     reason: 'and [has|have] no majority yet',
     caption: {
       by: 'how',
@@ -132,6 +136,7 @@ export const preVoteRules = {
     lines: ['if a majority of voters have granted their pre-vote: start an election (E1)'],
     priority: 1,
     row: '[starts an election|start elections]< for term {{term}}|>',
+    action: 'startElection(term)',
     reason: 'because a majority has granted a pre-vote',
     caption: {
       by: 'isJoint',

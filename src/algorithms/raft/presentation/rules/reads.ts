@@ -53,6 +53,7 @@ export const readRules = {
     do: 'else if reads = lease or readIndex: send a round of heartbeats and wait for the replies',
     priority: 1,
     row: 'check[s|] before <a read|reads>',
+    action: 'checkBeforeRead',
     caption:
       'Before serving the read of {{key}}, {{node, node}} sends heartbeats to confirm that it is still the leader.',
   },

@@ -95,6 +95,7 @@ const followerRules = {
     do: 'become follower, since this term already has a leader',
     priority: 3,
     row: 'give[s|] up and follow[s|] {{from, node}}',
+    action: 'giveUpAndFollow',
     reason: 'which has won the election',
     caption: {
       by: 'role',
@@ -108,8 +109,12 @@ const followerRules = {
     ...onEntries,
     source: 'Raft §5.2',
     do: ['leader := the sender', 'reset the election timer to a random timeout in [min, max]'],
-    row: { true: 'follow[s|] {{from, node}}', other: 'hear[s|] from {{peers}}' },
-    wording: { held: 'already [has|have] the entries from {{peers}}' },
+    row: {
+      held: 'already [has|have] the entries from {{peers}}',
+      true: 'follow[s|] {{from, node}}',
+      other: 'hear[s|] from {{peers}}',
+    },
+    action: { held: 'hear', true: 'follow', other: 'hear' },
     reason: {
       true: 'which has won the election',
       held: 'and delete[s|] nothing, because no entry conflicts',
@@ -144,6 +149,7 @@ const followerRules = {
     priority: 2,
     importance: 'main',
     row: { write: 'overwrite[s|] <{{write}}|entries>', other: 'overwrite[s|] entries' },
+    action: { write: 'overwrite(write)' },
     reason: 'because [its log conflicts|their logs conflict] with the leader’s',
     caption: {
       by: 'what',
@@ -160,6 +166,7 @@ const followerRules = {
     priority: 1,
     importance: { write: 'main', many: 'main' },
     row: { write: 'store[s|] <{{write}}|entries>', other: 'append[s|] entries' },
+    action: { write: 'store(write)' },
     reason: {
       write: 'and acknowledge[s|] that to {{peers}}',
       other: 'from {{peers}}',
@@ -226,6 +233,7 @@ const replyRules = {
     if: 'not leader, or message.term is stale, or the sender is not a member',
     do: 'ignore',
     row: 'ignore[s|] <a late reply|late replies>',
+    action: 'ignoreLateReply',
     reason: {
       leader: 'from an earlier term',
       removed: '',
@@ -257,6 +265,7 @@ const replyRules = {
       again: 'resend[s|] <{{entries}}|entries>',
       other: 'get[s|] <an acknowledgment|acknowledgments>< from {{peers}}|>',
     },
+    action: { again: 'resend(entries)' },
     reason: {
       rest: 'because {{peers}} acknowledged the earlier ones',
       again: 'because no acknowledgment has come from {{peers}}',
@@ -303,6 +312,7 @@ const replyRules = {
       write: 'commit[s|] <{{write}}|entries>',
       other: 'commit[s|] <up to entry {{index}}|entries>',
     },
+    action: { write: 'commit(write)', other: 'commitUpTo(index)' },
     reason: 'which a majority has confirmed',
     caption: {
       by: 'how',
@@ -360,6 +370,7 @@ const clientRequestRules = {
     priority: 1,
     importance: 'main each',
     row: 'append[s|] <{{write}}|requests>',
+    action: 'append(write)',
     reason: 'and start[s|] replication',
     caption:
       '{{node, Node}} appends {{write}} to its log at index {{index}} in term {{term}} and starts replicating it.',
@@ -372,6 +383,7 @@ const clientRequestRules = {
     if: 'not leader',
     do: 'reject and redirect to the leader, if known',
     row: 'reject[s|] <a request|requests>',
+    action: 'rejectRequest',
     caption: {
       by: 'leader',
       null: '{{node, Node}} rejects the request because it is not the leader. It does not know where to redirect the client.',
@@ -385,6 +397,7 @@ const clientRequestRules = {
     if: 'a leadership transfer is in progress',
     do: 'reject',
     row: 'reject[s|] <a request|requests>',
+    action: 'rejectRequest',
     caption:
       '{{node, Node}} rejects the request because it is transferring leadership to {{target, node}}.',
   },

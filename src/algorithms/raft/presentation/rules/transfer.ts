@@ -81,6 +81,7 @@ export const transferRules = {
     do: 'else: start an election (E1) immediately, skipping PreVote, and mark it as a transfer',
     priority: 1,
     row: '[starts an election|start elections]< for term {{term}}|>',
+    action: 'startElection(term)',
     caption:
       '{{node, Node}} receives TimeoutNow from {{from, node}} and immediately starts an election for term {{term}}.',
   },

@@ -35,6 +35,7 @@ export const commonRules = {
     lines: ['if x outranks id: become a relay; forward ELECTION(x)'],
     importance: 'main each',
     row: 'forward[s|] <ID {{id}}|IDs>',
+    action: 'forwardId(id)',
     reason: 'because [its own ID is|their own IDs are] not <{{better}}|better>',
     caption:
       '{{node, Node}} forwards ID {{id}} to {{next, node}}, because that ID is {{better}} than its own.',
@@ -47,6 +48,7 @@ export const commonRules = {
     lines: ['if id outranks x and i is a participant: discard x'],
     importance: 'main each',
     row: 'discard[s|] <ID {{id}}|IDs>',
+    action: 'discardId(id)',
     reason: 'because [its own ID is|their own IDs are] <{{better}}|better>',
     caption: DISCARDS,
   },
@@ -65,6 +67,7 @@ export const commonRules = {
     else: { of: 'CR8', if: IS_NOT_OWN },
     lines: ['on ELECTED(x), x ≠ id: leader := x; forward the message'],
     row: 'follow[s|] {{holder, node}}',
+    action: 'follow',
     reason: 'and pass[es|] the announcement on',
     caption: LEARNS,
   },
@@ -96,6 +99,7 @@ export const changRobertsRules = rateSharedRules(
       lines: ['if id outranks x and i is not a participant: send ELECTION(id)'],
       importance: 'main each',
       row: 'replace[s|] <ID {{id}}|IDs> with [its|their] own',
+      action: 'replaceId(id)',
       reason: 'which is <{{better}}|better>',
       caption:
         '{{node, Node}} replaces ID {{id}} with its own, which is {{better}}, and sends ELECTION({{own}}) to {{next, node}}.',

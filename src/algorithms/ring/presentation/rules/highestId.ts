@@ -35,6 +35,7 @@ export const highestIdRules = rateSharedRules({
     lines: ['when the restart timer expires with no leader: start an election'],
     importance: 'main',
     row: 'start[s|] <an election|elections>',
+    action: 'startElection',
     reason: 'because no announcement came in time',
     caption: `{{node, Node}} gets no announcement in time and initiates an election. It ${SENDS_OWN_ID}`,
   },
@@ -60,6 +61,7 @@ export const highestIdRules = rateSharedRules({
     lines: ['else if id outranks x: forward ELECTION(id)'],
     importance: 'main',
     row: 'replace[s|] <ID {{id}}|IDs> with [its|their] own',
+    action: 'replaceId(id)',
     reason: 'which is <{{better}}|better>',
     caption:
       '{{node, Node}} replaces ID {{id}} with its own {{better}} ID, {{own}}, and passes it on.',
@@ -70,6 +72,7 @@ export const highestIdRules = rateSharedRules({
     lines: ['else: forward ELECTION(x)'],
     importance: 'main',
     row: 'forward[s|] <ID {{id}}|IDs>',
+    action: 'forwardId(id)',
     reason: 'because [its own ID is|their own IDs are] not <{{better}}|better>',
     caption: '{{node, Node}} passes ID {{id}} on unchanged, because its own is not {{better}}.',
   },
@@ -86,6 +89,7 @@ export const highestIdRules = rateSharedRules({
     else: { of: 'HI6', if: withInitiator('i is not the initiator') },
     lines: ['else: leader := x; forward the message'],
     row: { true: 'learn[s|] that [it leads|they lead]', other: 'follow[s|] {{holder, node}}' },
+    action: { other: 'follow' },
     reason: 'and pass[es|] the announcement on',
     caption: {
       by: 'isWinner',

@@ -43,6 +43,7 @@ export const hirschbergSinclairRules: Rules = {
     if: 'hops > 1',
     lines: ['if x outranks id and hops > 1: forward the PROBE with hops - 1'],
     row: 'forward[s|] <probe {{id}}|probes>',
+    action: 'forwardProbe(id)',
     reason: 'because [its own ID is|their own IDs are] not <{{better}}|better>',
     caption:
       '{{node, Node}} forwards PROBE({{id}}) to {{next, node}}, because ID {{id}} is {{better}} than its own ID, {{own}}.',
@@ -52,6 +53,7 @@ export const hirschbergSinclairRules: Rules = {
     else: { of: 'HS2', if: 'hops <= 1' },
     lines: ['if x outranks id and hops = 1: send REPLY back'],
     row: 'answer[s|] <probe {{id}}|probes>',
+    action: 'answerProbe(id)',
     reason: 'at the hop limit',
     caption:
       'PROBE({{id}}) reaches its hop limit at {{node, node}}. Since ID {{id}} is {{better}} than ID {{own}}, a REPLY is sent back toward {{holder, node}}.',
@@ -61,6 +63,7 @@ export const hirschbergSinclairRules: Rules = {
     if: [IS_NOT_OWN, IS_OUTRANKED],
     lines: ['if id outranks x: discard x; start an election if not a participant'],
     row: 'discard[s|] <probe {{id}}|probes>',
+    action: 'discardProbe(id)',
     reason: 'because [its own ID is|their own IDs are] <{{better}}|better>',
     caption: DISCARDS,
   },
@@ -96,6 +99,7 @@ export const hirschbergSinclairRules: Rules = {
       '  phase := phase + 1; send PROBE in both directions',
     ],
     row: { true: 'probe[s|] <{{hops}} hops|farther>', other: '[has|have] one of two replies' },
+    action: { true: 'probeHops(hops)' },
     caption: {
       by: 'advances',
       true: '{{node, Node}} has received a REPLY from each direction. It doubles the distance and sends PROBE {{hops}} hops each way.',

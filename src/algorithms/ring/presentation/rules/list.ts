@@ -64,6 +64,7 @@ export const listRules = addRecoveryRules(
       else: { of: 'LI6', if: withInitiator('i is not the initiator') },
       lines: ['leader := announced leader; members := list; forward the message'],
       row: { true: 'learn[s|] that [it leads|they lead]', other: 'follow[s|] {{leader, node}}' },
+      action: { other: 'follow' },
       reason: 'and forward[s|] COORDINATOR< to {{next, node}}|>',
       caption: {
         by: 'isWinner',

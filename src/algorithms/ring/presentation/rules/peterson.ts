@@ -32,6 +32,7 @@ export const petersonRules: Rules = {
     else: { of: 'PD6', if: withIds('x ≠ tid', 'tid') },
     lines: ['on ELECTION(x, first), x ≠ tid: ntid := x; send ELECTION(x, second)'],
     row: 'note[s|] and forward[s|] <ID {{id}}|IDs>',
+    action: 'noteForward(id)',
     caption:
       '{{node, Node}}, whose temporary ID is {{tid}}, receives ELECTION({{id}}) from the previous candidate and forwards it to {{next, node}}.',
   },
@@ -44,6 +45,7 @@ export const petersonRules: Rules = {
       '  tid := ntid; send ELECTION(tid, first)',
     ],
     row: 'adopt[s|] <ID {{ntid}}|new IDs>',
+    action: 'adoptId(ntid)',
     caption:
       'ID {{ntid}} is {{better}} than both {{tid}} and {{id}}, so {{node, node}} adopts it as its temporary ID and sends ELECTION({{ntid}}) to {{next, node}}.',
   },

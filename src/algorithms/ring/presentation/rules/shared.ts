@@ -87,6 +87,7 @@ export function createStartRules(action: string): Rules {
       if: 'i is an initiator',
       lines: ['on start, if i is an initiator: start an election'],
       row: 'start[s|] <an election|elections>',
+      action: 'startElection',
       caption: `{{node, Node}} starts up as an initiator. It ${action}`,
     },
     ST2: {
@@ -102,6 +103,7 @@ export function createStartRules(action: string): Rules {
       source: CONCLAVE_SOURCE,
       lines: ['on restart: start an election (no state is kept)'],
       row: 'start[s|] <an election|elections>',
+      action: 'startElection',
       caption: `{{node, Node}} restarts and initiates an election. It ${action}`,
     },
     ST4: {
@@ -110,6 +112,7 @@ export function createStartRules(action: string): Rules {
       if: HAS_INITIAL_LEADER_TEXT,
       lines: ['if the scenario sets an initial leader: adopt it and send nothing'],
       row: { true: 'start[s|] as coordinator', other: 'start[s|] as [a follower|followers]' },
+      action: { other: 'startAsFollower' },
       caption: {
         by: 'leads',
         true: '{{node, Node}} is already the coordinator when the run starts.',
@@ -122,8 +125,11 @@ export function createStartRules(action: string): Rules {
       source: CONCLAVE_SOURCE,
       else: { of: 'SU2', if: 'i is not a participant' },
       lines: ['when pingWait expires: start an election'],
-      row: 'start[s|] <an election|elections>',
-      wording: { silent: 'suspect[s|] the leader and start[s|] [an election|elections]' },
+      row: {
+        silent: 'suspect[s|] the leader and start[s|] [an election|elections]',
+        other: 'start[s|] <an election|elections>',
+      },
+      action: 'startElection',
       reason: {
         silent: 'because no PONG came in time',
         suspects: 'because [it|they] suspect[s|] that the leader has crashed',
