@@ -35,7 +35,7 @@ async function inFreshBrowser(
 
 async function expectProgress(conclave: ConclavePage, solved: number): Promise<void> {
   const learn = new LearnPage(conclave);
-  await expect(learn.puzzles).toContainText(`${solved} of 9 solved`);
+  await expect(learn.puzzles.getByText(`${solved} of 9 solved`)).toBeVisible();
   // Once anything else is started, Learn looks the same whether or not the story is completed.
   const flag = 'conclave.completed.lesson.course/ten-minutes';
   expect(await conclave.page.evaluate((key) => localStorage.getItem(key), flag)).toBe('true');

@@ -133,7 +133,7 @@ test(
     await expect(conclave.button('Download backup')).toBeVisible();
     await expectNoAxeViolations(page, 'Back up my work');
     await conclave.dialog.getByLabel('Include grading').uncheck();
-    await expect(conclave.dialog).toContainText(/Zoë \(s1\).*name and ID of each student/);
+    await expect(conclave.dialog).toContainText(/Zoë \(s1\).*students' names and IDs/);
     await conclave.dialog.getByLabel('Include answers to homework').uncheck();
     const { text } = await downloadFile(conclave.button('Download backup'));
     expect(text).toContain('Week 6 demo');

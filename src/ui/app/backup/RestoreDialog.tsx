@@ -77,7 +77,7 @@ function Conflicts({ plan: { conflicts }, items, choices, onPick }: ChoiceProps)
   for (const key of new Set(conflicts.map((one) => one.key)))
     names.set(key, nameItem(key, items) ?? t(`backup.kind.${getKind(key)}`));
   return (
-    <section className="stack stack--tight">
+    <section className="stack">
       <p>{t('restore.conflicts')}</p>
       {conflicts.length > 1 && (
         <div className="row">
@@ -120,6 +120,11 @@ function RestoreForm(props: { readonly backup: Backup; readonly stored: Items })
   const { writes, outcomes, copies, conflicts } = plan;
   const listKeys = (outcome: string): readonly string[] =>
     [...outcomes.keys()].filter((key) => outcomes.get(key) === outcome);
+  const updated = listKeys('updated');
+  // Progress has no names, so it is listed only once.
+  const isListed = (key: string): boolean =>
+    getKind(key) === 'progress' && updated.some((one) => getKind(one) === 'progress');
+  const changes = { added: listKeys('added').filter((key) => !isListed(key)), updated };
   const leftOut = [...damaged.keys(), ...listKeys('unreadable')];
   const hasOffers = writes.size + copies.size + conflicts.length > 0;
   const restore = async (): Promise<void> => {
@@ -154,10 +159,10 @@ function RestoreForm(props: { readonly backup: Backup; readonly stored: Items })
       {!hasOffers && omitted.length === 0 && <p role="status">{t('restore.nothing')}</p>}
       {(['added', 'updated'] as const).map(
         (outcome) =>
-          listKeys(outcome).length > 0 && (
+          changes[outcome].length > 0 && (
             <section key={outcome}>
               <p>{t(`restore.outcome.${outcome}`)}</p>
-              <WorkList items={items} keys={listKeys(outcome)} />
+              <WorkList items={items} keys={changes[outcome]} />
             </section>
           ),
       )}

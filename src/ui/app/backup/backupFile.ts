@@ -49,9 +49,9 @@ export function formatBackup(items: Items): Blob {
 }
 
 const schema = z.object({
-  conclaveBackup: z.unknown(),
-  checksum: z.unknown(),
-  checksums: z.unknown(),
+  conclaveBackup: z.optional(z.unknown()),
+  checksum: z.optional(z.unknown()),
+  checksums: z.optional(z.unknown()),
   items: z.record(z.string(), z.unknown()),
 });
 
@@ -62,25 +62,27 @@ function salvageFields(text: string): Fields {
   const unparsed = new Set<string>();
   const entries = text.split('\n').flatMap((line) => {
     const errors: ParseError[] = [];
-    const found = /^\s*"/.test(line) ? parseLeniently(`{${line}\n}`, errors, LENIENT) : {};
-    const [entry] = Object.entries(found as object);
-    if (entry !== undefined && errors.length > 0) unparsed.add(entry[0]);
-    return entry === undefined ? [] : [entry];
+    // A formatter may have put the whole file on one line.
+    const isWhole = /^\s*\{/.test(line);
+    const found = parseLeniently(isWhole ? line : `{${line}\n}`, errors, LENIENT) ?? {};
+    const own = Object.entries({ ...found, ...found.items }).slice(0, isWhole ? undefined : 1);
+    if (own.length > 0 && errors.length > 0) unparsed.add(own.at(-1)![0]);
+    return own.filter(([, value]) => typeof value !== 'object');
   });
-  const { conclaveBackup, checksum, checksums, items: _, ...items } = Object.fromEntries(entries);
+  const { conclaveBackup, checksum, checksums, ...items } = Object.fromEntries(entries);
   return { conclaveBackup, checksum, checksums, items, unparsed };
 }
 
 function parseFields(text: string): Fields {
   try {
-    return z.partial(schema).parse(JSON.parse(text)) as Fields;
+    return schema.parse(JSON.parse(text));
   } catch {
     return salvageFields(text);
   }
 }
 
 function verifyItems({ checksum, checksums, items: found, unparsed }: Fields): Backup {
-  const all = Object.entries(found ?? {}).map(([key, text]) => [key, String(text)] as const);
+  const all = Object.entries(found).map(([key, text]) => [key, String(text)] as const);
   const hashes = all.map(hashItem);
   if (sumHashes(hashes) === checksum)
     return { items: new Map(all), damaged: new Map(), missing: 0, isVerified: true };
@@ -109,7 +111,7 @@ export async function readBackup(file: Blob): Promise<Result<Backup>> {
     return fail('unreadable', { message: (error as Error).message });
   }
   const version = fields.conclaveBackup;
-  if (version === undefined) return fail('other');
+  if ((version ?? fields.checksums) === undefined) return fail('other');
   if (typeof version === 'number' && version > VERSION)
     return fail('newer', { version, known: VERSION });
   const backup = verifyItems(fields);

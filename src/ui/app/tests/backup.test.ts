@@ -92,6 +92,21 @@ describe('the file', () => {
     expect([...damaged.keys()].map((key) => nameItem(key, damaged))).toEqual(['Demo']);
   });
 
+  it.each(['"items"', '"conclaveBackup"', '"checksum"'])(
+    'keeps all items if %s is damaged',
+    async (key) => {
+      const file = await edit((text) => text.replace(key, `"x${key.slice(2)}`));
+      expect(await offerBackupFile(file)).toBe(true);
+      expect(await read(file)).toMatchObject({ items, missing: 0 });
+    },
+  );
+
+  it('keeps the whole items of a file that is on one line and cut off', async () => {
+    const backup = await read(await edit((text) => JSON.stringify(JSON.parse(text)).slice(0, -5)));
+    expect([...backup.items.keys(), ...backup.damaged.keys()]).toEqual([...items.keys()]);
+    expect(backup.damaged.size).toBe(1);
+  });
+
   it('counts the items that a file which is cut off lacks', async () => {
     const backup = await read(await edit((text) => text.slice(0, text.indexOf('"passed'))));
     expect([[...backup.items.keys()], backup.missing]).toEqual([['scenario.a'], 1]);
@@ -212,6 +227,28 @@ describe('restoring', () => {
     ]);
     const { writes } = planRestore(stored, backup, new Map([[conflicts[1]!.id, 'offered']]));
     expect(writes.get(key)).toBe(backup.get(key));
+  });
+
+  it('suggests a solved task and a given answer, even if they are older', () => {
+    const attempt = (isSolved: boolean) => ({
+      commands: [{ do: isSolved ? 'crash' : 'heal' }],
+      isSolved,
+    });
+    const better = {
+      'h Task': { attempt: attempt(true), changedAtMs: 1 },
+      'h Pick': { response: { type: 'choice', value: 2 }, changedAtMs: 1 },
+    };
+    const later = {
+      'h Task': { attempt: attempt(false), changedAtMs: 2 },
+      'h Pick': { changedAtMs: 2 },
+    };
+    const key = 'homework.seed\ns1';
+    for (const [own, offered] of [
+      [better, later],
+      [later, better],
+    ])
+      expect(restore({ [key]: own }, { [key]: offered }).after).toEqual(toItems({ [key]: better }));
+    expect(restore({ [key]: better }, { [key]: later }).conflicts[1]!.own).toMatch(/^option C /);
   });
 
   it.each([

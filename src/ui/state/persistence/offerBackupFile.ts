@@ -18,7 +18,7 @@ export async function offerBackupFile(file: Blob): Promise<boolean> {
     .text()
     .catch(() => '');
   // UTF-16 has a zero byte beside each of these characters.
-  const isBackup = /"conclaveBackup"\s*:/.test(start.replaceAll('\0', ''));
+  const isBackup = /"(?:conclaveBackup|checksums)"\s*:/.test(start.replaceAll('\0', ''));
   if (isBackup) openRestoreDialog(file);
   return isBackup;
 }

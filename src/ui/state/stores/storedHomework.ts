@@ -48,6 +48,7 @@ function describeWork({ response, attempt, changedAtMs }: SceneWork): string {
         count: attempt.commands.length,
       })
     : t(response ? 'restore.answer' : 'restore.noAnswer', {
+        context: response?.type,
         answer: response && formatResponse(response),
       });
   if (changedAtMs === undefined) return answer;
@@ -57,12 +58,17 @@ function describeWork({ response, attempt, changedAtMs }: SceneWork): string {
 const identifyAnswer = ({ response, attempt }: SceneWork): string =>
   JSON.stringify([response, attempt?.commands]);
 
+const rankWork = ({ response, attempt }: SceneWork): number =>
+  attempt?.isSolved ? 2 : Number((response ?? attempt) !== undefined);
+
 function combineField(key: string, own: unknown, offered: unknown, choose: Choose): unknown {
   if (own === undefined) return offered;
   // A profile keeps its name, and takes the later place.
   if (typeof own !== 'object') return key === 'at' ? Math.max(Number(own), Number(offered)) : own;
   const versions = { own: own as SceneWork, offered: offered as SceneWork };
-  const suggested = getTime(offered) > getTime(own) ? 'offered' : 'own';
+  const lead =
+    rankWork(versions.offered) - rankWork(versions.own) || getTime(offered) - getTime(own);
+  const suggested = lead > 0 ? 'offered' : 'own';
   if (identifyAnswer(versions.own) === identifyAnswer(versions.offered)) return versions[suggested];
   const label = key.slice(key.indexOf(' ') + 1);
   const [here, there] = [describeWork(versions.own), describeWork(versions.offered)];

@@ -169,7 +169,11 @@ function Tools(): ReactNode {
       >
         {renderRow(Dices, t('button.practice'), t('learn.topics', { count }))}
       </PageLink>
-      <MaterialLink to={puzzles} className="button" aria-description={solved ?? undefined}>
+      <MaterialLink
+        to={puzzles}
+        className={solved ? 'button learn__solved' : 'button'}
+        aria-description={solved ?? undefined}
+      >
         {renderRow(Puzzle, t('learn.kind.puzzles'), solved ?? puzzles.title)}
       </MaterialLink>
       {renderDialogRow('exercise', PencilLine, t('learn.solve'), t('learn.solveHint'))}
