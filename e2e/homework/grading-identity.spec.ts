@@ -45,6 +45,7 @@ test(
 
     await grading.openLesson(toFile(namesake));
     await expect(grading.storedGrading).toHaveText('Separate for this version');
+    await expect(grading.main).toContainText('To continue that class, choose it above.');
     await grading.addFile('lea.js', Buffer.from('export default {{'));
     await expect(grading.students).toHaveText([/lea/]);
 
@@ -103,6 +104,79 @@ test('a backup from 0.6 reaches homework that the editor has renamed', FULL, asy
   await teach.press('Grade', 'Bully');
   await expectReleasedClass(grading);
   await expect(grading.pastedLinks).toHaveValue('No link yet');
+});
+
+test(
+  'renamed homework keeps its class while its former file is a draft too',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRun(page);
+    const [teach, grading] = [new TeachPage(conclave), new GradingPage(conclave)];
+    const title = page.getByRole('textbox', { name: 'Homework title' });
+    const openFile = async (): Promise<void> => {
+      await teach.open();
+      const buffer = toFile(await readReleasedHomework());
+      await page
+        .locator('input[name="Open file"]')
+        .setInputFiles({ name: 'sheet.json', mimeType: 'application/json', buffer });
+      await expect(title).toHaveValue('Sheet 3');
+    };
+    await restoreReleasedBackup(page);
+    await grading.open();
+    await expectReleasedClass(grading);
+    await openFile();
+    await title.fill('Bully');
+    await openFile();
+    await teach.open();
+    await teach.press('Grade', 'Bully');
+    await expect(grading.homework).toHaveText('Bully');
+    await expectReleasedClass(grading);
+  },
+);
+
+test('two tabs keep each other’s additions and removals', FULL, async ({ page, context }) => {
+  const [one, two] = [page, await context.newPage()].map(
+    (tab) => new GradingPage(new ConclavePage(tab)),
+  ) as [GradingPage, GradingPage];
+  const add = async (grading: GradingPage, name: string): Promise<void> => {
+    await grading.addFile(name, Buffer.from(name));
+    await expect(grading.main).toContainText(`${name}: No submission link was found.`);
+  };
+  const listFiles = (grading: GradingPage) => grading.main.locator('.grading__file');
+  await page.goto('./#grade');
+  await one.openLesson(toFile(await readReleasedHomework()));
+  await one.pastedLinks.fill('Removed\nKept');
+  await add(one, 'removed.txt');
+  await two.conclave.page.goto(page.url());
+  await two.conclave.button('Remove removed.txt').click();
+  await two.pastedLinks.fill('Kept\nSecond');
+  await add(two, 'second.txt');
+  await one.pastedLinks.fill('Removed\nKept\nFirst');
+  await add(one, 'first.txt');
+  await two.conclave.page.reload();
+  for (const grading of [one, two]) {
+    await expect(listFiles(grading)).toHaveText([/second/, /first/]);
+    await expect(grading.pastedLinks).toHaveValue('Kept\nSecond\nFirst');
+  }
+});
+
+test('a backup of other homework with the same title has its own class', FULL, async ({ page }) => {
+  const conclave = await openRun(page);
+  const grading = new GradingPage(conclave);
+  const ask = { text: 'Who wins?', answer: { type: 'node', of: 'leader' } };
+  const released = await readReleasedHomework();
+  const namesake = { ...released, scenes: [{ title: 'Q', scenario: 'bully/tanenbaum', ask }] };
+  await grading.open();
+  await grading.openLesson(toFile(namesake));
+  await grading.checkPastedAnswers('No link yet');
+  await new TeachPage(conclave).open();
+  await restoreReleasedBackup(page);
+  await grading.open();
+  await grading.openLesson(toFile(namesake));
+  await expect(grading.pastedLinks).toHaveValue('No link yet');
+  await expect(grading.main.locator('.grading__file')).toHaveCount(0);
+  await grading.openLesson(toFile(released));
+  await expectReleasedClass(grading);
 });
 
 async function readReleasedHomework(): Promise<object> {

@@ -5,6 +5,7 @@ import { failWithProblem } from '../../scenario/validation/validationProblems';
 import { MAX_GRADED_ANSWERS } from '../../lessons/limits';
 import type { LoadedLesson } from '../../lessons/readLesson';
 import { requireAuthorsFile } from '../../lessons/studentsCopy';
+import type { HomeworkSubmission } from '../../lessons/submission';
 import { sumPoints } from '../../lessons/sumPoints';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import type { AssignedItem, Person } from '../submissions/assignToStudents';
@@ -170,11 +171,15 @@ function listUnanswerableQuestions(works: readonly StudentWork[]): string[] {
   return [...new Set(warnings)];
 }
 
-/** Fails only if the lesson cannot be graded, or there are too many submissions. */
+/**
+ * Fails only if the lesson cannot be graded, or there are too many submissions. `formerVersions` has
+ * the lesson with the variants that it had under each former title, for the submissions that name it.
+ */
 export async function* gradeHomework(
   lesson: LoadedLesson,
   files: readonly InputFile[],
   roster: Roster | null,
+  formerVersions: ReadonlyMap<string, LoadedLesson> = new Map(),
 ): Work<Result<ClassGrades>> {
   const usable = requireAuthorsFile({ ok: true, value: lesson });
   if (!usable.ok) return usable;
@@ -183,35 +188,38 @@ export async function* gradeHomework(
   if (columns.length === 0)
     return failWithProblem('', 'The lesson has no questions or tasks.', 'Choose another lesson.');
   const received = yield* withProgress(receiveSubmissions(files), { done: 0, all: null });
-  const submitted = received.flatMap(({ submission }) => submission?.studentId ?? []);
+  const submitted = received.flatMap(({ submission }) => submission ?? []);
   if (submitted.length > MAX_GRADED_ANSWERS) {
     const problem = `There are more than ${MAX_GRADED_ANSWERS} submissions.`;
     return failWithProblem('', problem, 'Grade one section at a time.');
   }
 
-  const rosterIds = roster?.students.map(({ id }) => id) ?? [];
-  const ids = groupBy([...submitted, ...rosterIds], normalizeStudentId);
+  const onRoster = roster?.students.map(({ id }) => ({ lesson: title, studentId: id })) ?? [];
+  const getKey = (one: Pick<HomeworkSubmission, 'lesson' | 'studentId'>): string =>
+    JSON.stringify([
+      formerVersions.has(one.lesson) && one.lesson,
+      normalizeStudentId(one.studentId),
+    ]);
+  const ids = groupBy([...submitted, ...onRoster], getKey);
   const instances = new Map<string, StudentInstance>();
   // Each student takes two steps: recreating the instance, and scoring.
   const all = 2 * ids.size;
-  for (const [key, [id = '']] of ids) {
-    const instance = await createStudentInstance(lesson, id);
+  for (const [key, [first]] of ids) {
+    const version = formerVersions.get(first!.lesson) ?? lesson;
+    const instance = await createStudentInstance(version, first!.studentId);
     if (!instance.ok) return instance;
     instances.set(key, instance.value);
     yield { done: instances.size, all };
   }
-  const getInstance = (id: string): StudentInstance => instances.get(normalizeStudentId(id)) ?? [];
+  const getInstance = (submission: HomeworkSubmission | null): StudentInstance =>
+    (submission && instances.get(getKey(submission))) ?? [];
 
-  const checked = received.map((item) =>
-    checkLesson(item, title, getInstance(item.submission?.studentId ?? '')),
-  );
+  const checked = received.map((item) => checkLesson(item, title, getInstance(item.submission)));
   const { people, items } = assignToStudents(checked, roster?.students ?? []);
   const itemsByPerson = groupBy(items, ({ person }) => person);
   const works = people.map((person): StudentWork => {
     const attempts = (itemsByPerson.get(person) ?? []).flatMap(({ submission, ...item }) =>
-      submission
-        ? { ...item, person, submission, instance: getInstance(submission.studentId) }
-        : [],
+      submission ? { ...item, person, submission, instance: getInstance(submission) } : [],
     );
     const counted = chooseAttempt(attempts);
     const own = counted?.owner === undefined ? counted?.instance : undefined;
@@ -219,7 +227,7 @@ export async function* gradeHomework(
       person,
       attempts,
       counted,
-      instance: own ?? instances.get(normalizeStudentId(person.id)) ?? null,
+      instance: own ?? instances.get(getKey({ lesson: title, studentId: person.id })) ?? null,
     };
   });
 

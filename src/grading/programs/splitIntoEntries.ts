@@ -85,16 +85,26 @@ function keepLatest(downloads: readonly (readonly UnpackedFile[])[]): UnpackedFi
   }, []);
 }
 
+/** `class (1).zip` is `class.zip` again, so each of its files replaces the one with the same path. */
+function omitReplaced(
+  names: readonly string[],
+  downloads: readonly UnpackedFile[][],
+): UnpackedFile[][] {
+  const bases = names.map((name) => name.replace(/ \(\d+\)(?=(\.zip)?$)/i, ''));
+  return downloads.map((files, at) => {
+    const later = downloads.filter((_, other) => other > at && bases[other] === bases[at]);
+    const paths = new Set(later.flat().map(({ path }) => path));
+    // The LMS's times decide among an account's files.
+    return files.filter(({ path }) => !paths.has(path) || isUnmistakable(findLmsSender(path)));
+  });
+}
+
 /** The paths of `input` start with the name of the folder or ZIP file. */
 export function splitIntoEntries(input: readonly InputFile[]): SubmittedEntry[] {
   const roots = groupBy([...unpackFiles(input, mayHoldProgram)], ({ path }) => getTopName(path));
-  const names = new Set(input.map(({ path }) => getTopName(path).normalize('NFC')));
-  const groups = [
-    ...groupBy(
-      keepLatest([...names].map((name) => removeRoot(roots.get(name) ?? []))),
-      getEntryName,
-    ),
-  ]
+  const names = [...new Set(input.map(({ path }) => getTopName(path).normalize('NFC')))];
+  const downloads = names.map((name) => removeRoot(roots.get(name) ?? []));
+  const groups = [...groupBy(keepLatest(omitReplaced(names, downloads)), getEntryName)]
     // A hidden file or folder is a tool's, unless it holds a program.
     .filter(
       ([name, files]) =>

@@ -6,6 +6,8 @@ export const gradingTexts = {
   'grading.activityHelp':
     'Use the version that your students got. Choosing it again brings back your grading.',
   'grading.choice': 'Submissions, roster and marks',
+  'grading.namesake':
+    'You have graded another version of this material, or other material with this title. To continue that class, choose it above.',
   'grading.separate': 'Separate for this version',
   'grading.continues': 'Those of “{{title}}”',
   'grading.untitled': 'Material with an unknown title',
@@ -154,12 +156,12 @@ export const gradingTexts = {
   'grading.autosaved': 'Changes apply as you type.',
   'grading.computed': 'Computed points: {{computed}}',
 
-  'grading.conflict.mark': 'Mark: {{total}} of {{maxTotal}}.',
+  'grading.conflict.mark': 'Marked {{total}} of {{maxTotal}}.',
   'grading.conflict.accepted': 'Reviewed.',
-  'grading.conflict.note': 'Note: {{note}}',
+  'grading.conflict.note': 'The note says “{{note}}”.',
   'grading.conflict.roster': 'Roster',
   'grading.conflict.file': '{{name}}, {{count}} bytes.',
-  'grading.conflict.idColumn': 'ID column: {{idColumn}}.',
-  'grading.conflict.lines_one': 'Only this one has the line: {{lines}}',
-  'grading.conflict.lines_other': 'Only this one has {{count}} lines, starting with: {{lines}}',
+  'grading.conflict.idColumn': 'IDs are in the column “{{idColumn}}”.',
+  'grading.conflict.lines_one': 'Only this one has the line “{{lines}}”.',
+  'grading.conflict.lines_other': 'Only this one has {{count}} lines, starting with “{{lines}}”.',
 } as const;

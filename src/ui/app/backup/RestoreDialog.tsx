@@ -8,6 +8,7 @@ import { Checkbox, Radio } from '../../components/forms/Checkbox';
 import { ProblemList } from '../../components/ProblemList';
 import type { Side } from '../../lib/backupRule';
 import { useAsyncValue } from '../../lib/useAsyncValue';
+import { alignGradings } from '../../pages/teach/grading/alignGradings';
 import { isGradingItem } from '../../pages/teach/grading/gradingStorage';
 import { backupFileStore } from '../../state/persistence/offerBackupFile';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -108,8 +109,9 @@ function Conflicts({ plan: { conflicts }, items, choices, onPick }: ChoiceProps)
 
 function RestoreForm(props: { readonly backup: Backup; readonly stored: Items }): ReactNode {
   const { t } = useTranslation();
-  const { items, damaged, missing, isVerified } = props.backup;
+  const { items: offered, damaged, missing, isVerified } = props.backup;
   const [stored, setStored] = useState(props.stored);
+  const items = useMemo(() => alignGradings(stored, offered), [stored, offered]);
   const [choices, setChoices] = useState<Choices>(new Map());
   const [omitted, setOmitted] = useState<readonly string[]>([]);
   const [problem, setProblem] = useState('');
@@ -134,7 +136,7 @@ function RestoreForm(props: { readonly backup: Backup; readonly stored: Items })
       setChoices(new Map());
       return setProblem(t('restore.outdated'));
     }
-    // An open class would write its earlier submissions over the restored ones.
+    // An open class would not show the restored submissions.
     const grading = [...writes.keys()].some(isGradingItem)
       ? await import('../../pages/teach/grading/gradingStore')
       : null;

@@ -1,6 +1,9 @@
 /** Tests how a backup names grading, and combines it with this browser's. */
 import { beforeAll, expect, it } from 'vitest';
 import { toBase64url } from '../../../lib/base64url';
+import type { Lesson } from '../../../lessons';
+import { alignGradings } from '../../pages/teach/grading/alignGradings';
+import { describeVersion } from '../../pages/teach/grading/findGrading';
 import type { Items } from '../backup/backupFile';
 import { nameItem, planRestore } from '../backup/planRestore';
 import { initPageTranslations } from '../startup/i18nSetup';
@@ -42,8 +45,12 @@ it('shows both sides of each student’s marks, and keeps the side that is picke
   const [stored, backup] = [own, offered].map((marks) => toItems({ 'marks.homework A': marks }));
   const { conflicts } = planRestore(stored, backup);
   expect(conflicts.map((one) => [one.label, one.own, one.offered])).toEqual([
-    ['Ines (a1)', 'Mark: 3 of 4. Note: Late', 'Mark: 3 of 4. Note: Excused'],
-    ['Omar (omar@example.org, a2)', 'Reviewed.', 'Mark: 0 of 4.'],
+    [
+      'Ines (a1)',
+      'Marked 3 of 4. The note says “Late”.',
+      'Marked 3 of 4. The note says “Excused”.',
+    ],
+    ['Omar (omar@example.org, a2)', 'Reviewed.', 'Marked 0 of 4.'],
   ]);
   const { writes } = planRestore(stored, backup, new Map([[conflicts[1].id, 'offered']]));
   expect(writes).toEqual(
@@ -60,8 +67,8 @@ it('shows how two rosters with one file name differ', () => {
   expect(conflicts).toMatchObject([
     {
       label: 'Roster',
-      own: 'class.csv, 19 bytes. Only this one has the line: 7,Kim',
-      offered: 'class.csv, 25 bytes. Only this one has 2 lines, starting with: 8,Lea · 9,Max',
+      own: 'class.csv, 19 bytes. Only this one has the line “7,Kim”.',
+      offered: 'class.csv, 25 bytes. Only this one has 2 lines, starting with “8,Lea · 9,Max”.',
     },
   ]);
   expect(writes.size).toBe(0);
@@ -92,9 +99,65 @@ it.each<[string, Items, string]>([
     'Sheet 4',
   ],
   ['its draft', new Map([['lesson.d', `{}\n${JSON.stringify({ lesson })}`]]), 'Sheet 4'],
+  [
+    'a draft that was renamed since',
+    new Map([
+      ...toItems({
+        gradedVersions: [{ ...version, title: 'Old' }],
+        last: JSON.stringify({ ...lesson, title: 'Old' }),
+      }),
+      ['lesson.d', `{}\n${JSON.stringify({ lesson })}`],
+    ]),
+    'Sheet 4',
+  ],
   ['the last graded file', toItems({ last: JSON.stringify(lesson) }), 'Sheet 4'],
   ['no opaque ID', new Map([['lesson.d', `damaged ${SEED}`]]), 'Material with an unknown title'],
 ])('names grading by %s', (_, others, name) => {
   const items = new Map([...others, ...toItems({ [`marks.${ID}`]: [], [`text.${ID}`]: 'link' })]);
   expect([`marks.${ID}`, `text.${ID}`].map((key) => nameItem(key, items))).toEqual([name, name]);
+});
+
+const createTest = (...sizes: readonly number[]): Lesson => ({
+  v: 1,
+  title: 'Test',
+  mode: 'homework',
+  scenes: sizes.map((nodes) => ({
+    title: `With ${nodes}`,
+    scenario: { v: 2, algorithm: 'bully', nodes },
+    ask: { text: 'How many messages?', answer: { type: 'number', of: 'messages' } },
+  })),
+});
+const toClass = (id: string, name: string) => ({
+  [`text.${id}`]: name,
+  [`marks.${id}`]: [mark(name, 'a1', { total: 1 })],
+});
+const toGrading = (document: Lesson, name: string, id = 'homework Test'): Items =>
+  toItems({ ...toClass(id, name), gradedVersions: [{ ...describeVersion(document), id }] });
+const toReleasedGrading = (document: Lesson, name: string): Items =>
+  toItems({ ...toClass('homework Test', name), last: JSON.stringify(document) });
+const restore = (stored: Items, backup: Items): Items =>
+  new Map([...stored, ...planRestore(stored, alignGradings(stored, backup)).writes]);
+
+it.each([
+  ['two browsers', toGrading, toGrading],
+  ['a backup from 0.6', toGrading, toReleasedGrading],
+  ['a browser from 0.6', toReleasedGrading, toGrading],
+])('keeps the classes of namesakes apart, with %s', (_, toOwn, toOffered) => {
+  const [stored, backup] = [toOwn(createTest(3), 'Ines'), toOffered(createTest(4), 'Omar')];
+  const restored = restore(stored, backup);
+  const { id, parts } = JSON.parse(restored.get('gradedVersions')!)[0];
+  expect(parts).toEqual(describeVersion(createTest(4)).parts);
+  for (const [key, text] of toItems({
+    ...toClass('homework Test', 'Ines'),
+    ...toClass(id, 'Omar'),
+  }))
+    expect(restored.get(key)).toBe(text);
+  expect(restore(restored, backup), 'a second time').toEqual(restored);
+});
+
+it('joins the classes of corrected material that has another ID in the backup', () => {
+  const stored = toGrading(createTest(3, 4), 'Ines');
+  const restored = restore(stored, toGrading(createTest(3, 5), 'Omar', 'homework Test\n7'));
+  expect([...restored.keys()]).toEqual([...stored.keys()]);
+  expect(restored.get('text.homework Test')).toBe(JSON.stringify('Ines\nOmar'));
 });

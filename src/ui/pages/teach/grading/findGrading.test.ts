@@ -17,9 +17,9 @@ import { describeVersion, findGradingId, listGradingChoices } from './findGradin
 import type { GradedVersion } from './gradedVersions';
 
 /** `storedIds` starts with the grading from 0.6. */
-function createBrowser(storedIds: string[] = [], drafts: readonly ActivityDocument[] = []) {
+function createBrowser(storedIds: string[] = []) {
   const graded: GradedVersion[] = [];
-  const around = { graded, storedIds, drafts: drafts.map(describeVersion) };
+  const around = { graded, storedIds };
   const choose = (document: ActivityDocument): GradedVersion => {
     const version = describeVersion(document);
     return { ...version, id: findGradingId(version, around) };
@@ -88,12 +88,12 @@ describe.each([
     expect(countGradings(homework, other, ...copies, homework, other)).toBe(4);
   });
 
-  it('shares none with a second draft from its file, which can still continue it', () => {
+  it('shares it with a second draft from its file, which can still have its own', () => {
     const second = renameInEditor(homework, 'Section B');
-    const browser = createBrowser([], [homework, second]);
+    const browser = createBrowser();
     const id = browser.grade(homework);
-    expect(browser.grade(second)).not.toBe(id);
-    expect(browser.listChoices(second).otherIds).toEqual([id]);
+    expect(browser.grade(second)).toBe(id);
+    expect(browser.listChoices(second).ownId).not.toBe(id);
   });
 
   it('finds its grading from 0.6, also if the editor has renamed it since', () => {
@@ -112,6 +112,49 @@ it('keeps the editor’s homework whatever changes, and offers no other grading'
   const id = browser.grade(homework);
   expect(browser.grade(rewritten)).toBe(id);
   expect(browser.listChoices(rewritten)).toEqual({ ownId: id, otherIds: [] });
+});
+
+const askOfOneRun = (title: string, scene: object): Lesson => ({
+  v: 1,
+  title,
+  mode: 'homework',
+  scenes: [{ title: 'Q', scenario: 'ring/simple', ...scene }],
+});
+const choice = (text: string, ...options: string[]) => ({
+  ask: {
+    text,
+    options: options.map((one, at) => ({ text: one, ...(at === 0 && { right: true }) })),
+  },
+});
+const count = (more: object) => ({
+  ask: { text: 'How many?', answer: { type: 'number', of: 'messages', ...more } },
+});
+
+it.each([
+  ['text', choice('Does it end?', 'Yes', 'No'), choice('Is it fair?', 'Yes', 'No')],
+  ['options', choice('Who wins?', '1', '2'), choice('Who wins?', 'Nobody', 'All')],
+  ['message type', count({ messageType: 'ELECTION' }), count({ messageType: 'ELECTED' })],
+  ['end', { ...count({}), until: { ms: 10 } }, { ...count({}), until: { ms: 90 } }],
+])('tells questions on one run apart by their %s', (_, a, b) => {
+  expect(countGradings(askOfOneRun('Week 1', a), askOfOneRun('Week 2', b))).toBe(2);
+  expect(countGradings(askOfOneRun('Quiz', a), askOfOneRun('Quiz', b))).toBe(2);
+});
+
+it.each([
+  ['answer key', choice('Does it end?', 'Yes', 'No'), choice('Does it end?', 'No', 'Yes')],
+  ['tolerance', count({}), count({ tolerance: 2 })],
+  [
+    'early end',
+    { ...count({}), until: { ms: 10 } },
+    { ...count({}), until: { ms: 90 }, formerUntil: { ms: 10 } },
+  ],
+])('keeps the grading of a question whose %s is corrected', (_, a, b) => {
+  expect(countGradings(askOfOneRun('Quiz', a), askOfOneRun('Quiz', b))).toBe(1);
+});
+
+it('finds the same questions in a file after the editor has opened it', () => {
+  const file = JSON.parse(readFileSync('examples/homework.json', 'utf8')) as Lesson;
+  expect(describeVersion(renameInEditor(file, 'New')).parts).toEqual(describeVersion(file).parts);
 });
 
 it('keeps a title’s variants if the title has extra spaces', () => {

@@ -13,7 +13,7 @@ import { hashText } from '../../../../lib/rollingHash';
 import { omitTexts } from '../../../../scenario/editing/scenarioKeys';
 import { stringifySorted } from '../../../../scenario/schema/canonicalKeyOrder';
 import { isRandomId } from '../../../lib/randomId';
-import type { GradedVersion, MaterialName, MaterialVersion } from './gradedVersions';
+import type { GradedVersion, MaterialVersion } from './gradedVersions';
 import { isSameVersion, splitGradingId } from './gradedVersions';
 
 /** What this browser has, besides the version in question. */
@@ -22,10 +22,9 @@ export interface Surroundings {
   readonly graded: readonly GradedVersion[];
   /** The IDs of all grading. Grading from 0.6 has no version until it is opened. */
   readonly storedIds: readonly string[];
-  readonly drafts: readonly MaterialName[];
 }
 
-/** Leaves out the texts and points, which a correction changes. Stored versions depend on this. */
+/** Has what is asked, without the wording, points and answer key that a correction changes. Stored versions depend on this. */
 function listParts(document: ActivityDocument): readonly unknown[] {
   if ('tests' in document) {
     const { scenario, properties, faults, tests } = document;
@@ -34,16 +33,15 @@ function listParts(document: ActivityDocument): readonly unknown[] {
   }
   return document.scenes
     .filter(({ ask, task }) => ask ?? task)
-    .map(({ scenario, vary, ask, task, textOnly }) =>
-      // A question without a run has nothing but its text.
-      textOnly
-        ? { text: ask?.text }
-        : {
-            run: typeof scenario === 'object' ? omitTexts(scenario, 'view') : scenario,
-            vary,
-            asked: ask?.answer?.of ?? task?.goal,
-          },
-    );
+    .map(({ scenario, vary, from, until, formerUntil = until, ask, task }) => ({
+      run: typeof scenario === 'object' ? omitTexts(scenario, 'view') : scenario,
+      vary,
+      range: [from, formerUntil],
+      goal: task?.goal,
+      answer: ask?.answer && { ...ask.answer, tolerance: undefined },
+      // Only its texts say what a multiple-choice question asks.
+      choice: ask?.options && [ask.text, ask.options.map(({ text }) => text).toSorted()],
+    }));
 }
 
 export function findBuiltInLab(title: string): ActivityDocument | null {
@@ -75,7 +73,7 @@ function measureOverlap({ parts }: MaterialVersion, other: MaterialVersion): num
   return (2 * shared) / (parts.length + other.parts.length);
 }
 
-function isSameMaterial(a: MaterialVersion, b: MaterialVersion): boolean {
+export function isSameMaterial(a: MaterialVersion, b: MaterialVersion): boolean {
   if (a.releasedId === b.releasedId)
     return a.isUnique || b.isUnique ? a.isUnique === b.isUnique : measureOverlap(a, b) >= 0.5;
   // New material often starts as a copy, so a file with another title must be otherwise unchanged.
@@ -84,7 +82,10 @@ function isSameMaterial(a: MaterialVersion, b: MaterialVersion): boolean {
 }
 
 /** Prefers the ID that 0.6 and other browsers use, so that their backups join this grading. */
-function createGradingId(version: MaterialVersion, { graded, storedIds }: Surroundings): string {
+export function createGradingId(
+  version: MaterialVersion,
+  { graded, storedIds }: Surroundings,
+): string {
   const taken = new Set([...storedIds, ...graded.map(({ id }) => id)]);
   let id = version.releasedId;
   while (taken.has(id))
@@ -96,22 +97,13 @@ export const isUnclaimed = (id: string, { graded, storedIds }: Surroundings): bo
   storedIds.includes(id) && !graded.some((one) => one.id === id);
 
 export function findGradingId(version: MaterialVersion, around: Surroundings): string {
-  const { graded, drafts } = around;
+  const { graded } = around;
   const related = graded.filter((one) => isSameMaterial(one, version));
-  // If the editor still has the material under its former title, this is a duplicate of it.
-  const hasDraft = (id: string): boolean =>
-    graded.some(
-      (one) =>
-        one.id === id &&
-        drafts.some(
-          ({ releasedId, title }) => releasedId === one.releasedId && title === one.title,
-        ),
-    );
   return (
     graded.find((one) => isSameVersion(one, version))?.id ??
     related.findLast(({ title }) => title === version.title)?.id ??
     (isUnclaimed(version.releasedId, around) ? version.releasedId : undefined) ??
-    related.findLast(({ id }) => !hasDraft(id))?.id ??
+    related.at(-1)?.id ??
     createGradingId(version, around)
   );
 }

@@ -10,16 +10,14 @@ import {
   createStudentInstance,
   describeResponse,
 } from '../../../../grading/homework/studentInstance';
-import { receiveSubmissions } from '../../../../grading/submissions/receiveSubmissions';
-import type { InputFile } from '../../../../grading/submissions/submissionFiles';
 import type { SubmittedAnswer } from '../../../../lessons/submission';
 import { decodeSubmission } from '../../../../lessons/submission';
 import { splitBoldText } from '../../../../lessons/splitBoldText';
 import { requireValue } from '../../../lib/labels/formatProblems';
 import { getShareUrl } from '../../../lib/shareUrl';
-import { runInTimeSlices, SLICE_MS } from '../../../lib/timeSlicing';
+import { SLICE_MS } from '../../../lib/timeSlicing';
 import type { GradedClass, GradingJob, WorkItem } from './gradedClass';
-import { splitGradingId } from './gradedVersions';
+import { gradedVersionsStore, splitGradingId } from './gradedVersions';
 
 function listSceneWork(instance: InstanceScene, answer?: SubmittedAnswer): WorkItem[] {
   const {
@@ -51,39 +49,38 @@ function listSceneWork(instance: InstanceScene, answer?: SubmittedAnswer): WorkI
   ];
 }
 
-async function listWork(lesson: LoadedLesson, link: string): Promise<WorkItem[]> {
+type Versions = ReadonlyMap<string, LoadedLesson>;
+
+async function listWork(lesson: LoadedLesson, former: Versions, link: string): Promise<WorkItem[]> {
   if (link === '') return [];
   const submission = requireValue(decodeSubmission(link));
-  const scenes = requireValue(await createStudentInstance(lesson, submission.studentId));
+  const version = former.get(submission.lesson) ?? lesson;
+  const scenes = requireValue(await createStudentInstance(version, submission.studentId));
   return scenes.flatMap((scene) => listSceneWork(scene, findAnswer(submission, scene)));
 }
 
-/** Without a seed, variants depend on the title. A renamed file is graded with those that most students got. */
-async function restoreVariants(
-  loaded: LoadedLesson,
-  id: string,
-  files: readonly InputFile[],
-): Promise<LoadedLesson> {
-  const { lesson } = loaded;
-  const seed = splitGradingId(id).seedOrTitle;
-  if (lesson.seed !== undefined || lesson.title === seed || !hasVariants(lesson)) return loaded;
-  const receiving = receiveSubmissions(files);
-  let step = receiving.next();
-  await runInTimeSlices(() => step.done === true || (step = receiving.next()).done === true);
-  const count = (title: string): number =>
-    step.value!.filter(({ submission }) => submission?.lesson === title).length;
-  return count(seed) > count(lesson.title)
-    ? requireValue(await readLesson({ ...lesson, seed }, 'link'))
-    : loaded;
+/** Without a seed, variants depend on the title. Only this grading's titles count, or a student could pick a variant. */
+async function loadFormerVersions({ lesson }: LoadedLesson, id: string): Promise<Versions> {
+  const versions = new Map<string, LoadedLesson>();
+  if (!hasVariants(lesson)) return versions;
+  const graded = gradedVersionsStore.read().filter((one) => one.id === id);
+  // Grading from 0.6 may have nothing but its ID.
+  const first = { title: splitGradingId(id).seedOrTitle, releasedId: id };
+  for (const { title, releasedId } of [first, ...graded]) {
+    const seed = splitGradingId(releasedId).seedOrTitle;
+    if (title !== lesson.title && seed !== (lesson.seed ?? lesson.title))
+      versions.set(title, requireValue(await readLesson({ ...lesson, seed }, 'link')));
+  }
+  return versions;
 }
 
 export async function gradeHomeworkClass(
-  chosen: LoadedLesson,
+  lesson: LoadedLesson,
   { id, uploads, roster, signal, onProgress }: GradingJob,
 ): Promise<GradedClass> {
   const files = uploads.flatMap((upload) => upload.files);
-  const lesson = await restoreVariants(chosen, id, files);
-  const grading = gradeHomework(lesson, files, roster);
+  const former = await loadFormerVersions(lesson, id);
+  const grading = gradeHomework(lesson, files, roster, former);
   let step = await grading.next();
   for (let sliceStartMs = performance.now(); step.done !== true; step = await grading.next()) {
     if (performance.now() - sliceStartMs < SLICE_MS) continue;
@@ -97,7 +94,7 @@ export async function gradeHomeworkClass(
   return {
     grades,
     submissions,
-    loadWork: async (at) => ({ items: await listWork(lesson, submissions[at]!) }),
+    loadWork: async (at) => ({ items: await listWork(lesson, former, submissions[at]!) }),
     formatDetails: (changed) => formatGradesCsvFile(changed, undefined, { base: getShareUrl('') }),
   };
 }

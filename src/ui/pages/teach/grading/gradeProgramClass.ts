@@ -19,8 +19,20 @@ import type { GradedClass, GradingJob, StudentWork, Upload } from './gradedClass
 import { findOrComputeReport } from './gradingStorage';
 
 /** One folder or ZIP file holds the class, as in the CLI. Of several that were chosen together, each is a student's. */
-const listClassFiles = ({ names, files }: Upload): readonly InputFile[] =>
-  names.length === 1 ? files : files.map((file) => ({ ...file, path: `class/${file.path}` }));
+export function listClassFiles(
+  { names, files }: Upload,
+  at: number,
+  all: readonly Upload[],
+): readonly InputFile[] {
+  if (names.length !== 1) return files.map((file) => ({ ...file, path: `class/${file.path}` }));
+  // Downloads are told apart by name, so a repeated name gets a number, as in a browser.
+  const count = all.slice(0, at).filter((one) => one.names.join() === names[0]).length;
+  if (count === 0) return files;
+  return files.map((file) => ({
+    ...file,
+    path: file.path.replace(/(\.zip)?(\/|$)/i, (end) => end && ` (${count})${end}`),
+  }));
+}
 
 function describeWork(tested: TestedProgram): StudentWork {
   if (!('program' in tested)) return { items: [] };

@@ -10,6 +10,8 @@ import { createStoredStore } from '../../../lib/storedStore';
 
 registerUiTranslations(gradingTexts);
 
+type Items = ReadonlyMap<string, string>;
+
 export interface MaterialName {
   readonly releasedId: string;
   readonly title: string;
@@ -85,10 +87,10 @@ export function nameGrading(
   return known?.title || (isRandomId(seedOrTitle) ? i18next.t('grading.untitled') : seedOrTitle);
 }
 
-/** Reads a backup's drafts and its last graded file. A damaged one names nothing. */
-function listDocuments(items: ReadonlyMap<string, string>, seed: string): readonly MaterialName[] {
+/** Reads a backup's drafts and its last graded file, if they mention `seed`. A damaged one names nothing. */
+function listDocuments(items: Items, prefix: string, seed: string): readonly MaterialName[] {
   return [...items].flatMap(([key, text]) => {
-    if (!(key === 'last' || key.startsWith('lesson.')) || !text.includes(seed)) return [];
+    if (!key.startsWith(prefix) || !text.includes(JSON.stringify(seed).slice(1, -1))) return [];
     try {
       const body = JSON.parse(text.slice(text.indexOf('\n') + 1));
       const document = key === 'last' ? JSON.parse(body) : body.lesson;
@@ -99,16 +101,29 @@ function listDocuments(items: ReadonlyMap<string, string>, seed: string): readon
   });
 }
 
+/** The editor may have renamed the material since it was graded. */
+function nameInBackup(id: string, items: Items): string {
+  const graded = gradedVersionsStore.declaration.parse(
+    JSON.parse(items.get('gradedVersions') ?? '[]'),
+  );
+  const latest = graded.findLast((one) => one.id === id);
+  const { releasedId, seedOrTitle } = splitGradingId(latest?.releasedId ?? id);
+  const drafts = listDocuments(items, 'lesson.', seedOrTitle).filter(
+    (one) => one.releasedId === releasedId,
+  );
+  const hasNamesake = graded.some((one) => one.releasedId === releasedId && one.id !== id);
+  const isRenamed = !hasNamesake && drafts.every(({ title }) => title !== latest?.title);
+  return (
+    (isRenamed && drafts[0]?.title) ||
+    nameGrading(id, graded, listDocuments(items, 'last', seedOrTitle))
+  );
+}
+
 /** The rule for one part of a grading, such as its roster. */
 export const declareGradingBackup = <T>(
   combine: (own: T, offered: T, choose: Choose) => T,
 ): BackupRule<T> => ({
   kind: 'grading',
-  name: (_, id, items) =>
-    nameGrading(
-      id,
-      gradedVersionsStore.declaration.parse(JSON.parse(items.get('gradedVersions') ?? '[]')),
-      listDocuments(items, splitGradingId(id).seedOrTitle),
-    ),
+  name: (_, id, items) => nameInBackup(id, items),
   combine: (own, offered, choose) => ({ value: combine(own, offered, choose) }),
 });

@@ -1,6 +1,15 @@
 /** Keeps each grading's submissions, roster and test reports in IndexedDB, so that it continues after a reload. */
 import i18next from 'i18next';
-import { createStore as createDatabase, del, get, getMany, keys, set, setMany } from 'idb-keyval';
+import {
+  createStore as createDatabase,
+  del,
+  get,
+  getMany,
+  keys,
+  promisifyRequest,
+  set,
+  setMany,
+} from 'idb-keyval';
 import * as z from 'zod/mini';
 import { createStore } from 'zustand/vanilla';
 import type { AssignmentJob, AssignmentReport } from '../../../../assignments/types';
@@ -56,11 +65,92 @@ export const loadInputs = async (id: string): Promise<GradingInputs> => ({
 export const isEmptyInput = (value: GradingInputs[keyof GradingInputs]): boolean =>
   !value || (Array.isArray(value) && value.length === 0);
 
-export function saveInputs(id: string, change: Partial<GradingInputs>): void {
-  for (const [name, value] of Object.entries(change))
-    void (isEmptyInput(value)
-      ? attempt(() => del([id, name], database))
-      : write([id, name], value));
+const isSameContent = (a: InputFile['content'], b: InputFile['content']): boolean =>
+  typeof a === 'string' || typeof b === 'string'
+    ? a === b
+    : a.length === b.length && a.every((byte, at) => byte === b[at]);
+
+const isSameUpload = ({ files }: Upload, { files: others }: Upload): boolean =>
+  files.length === others.length &&
+  files.every(
+    ({ path, content }, at) =>
+      path === others[at]!.path && isSameContent(content, others[at]!.content),
+  );
+
+const omitUploads = (uploads: readonly Upload[], omitted: readonly Upload[]): Upload[] =>
+  uploads.filter((one) => !omitted.some((other) => isSameUpload(one, other)));
+
+/** Two sections' downloads have one name, so only an equal upload is replaced. */
+export const joinUploads = (earlier: readonly Upload[], added: readonly Upload[]): Upload[] => [
+  ...omitUploads(earlier, added),
+  ...added,
+];
+
+function changeUploads(
+  stored: readonly Upload[],
+  before: readonly Upload[],
+  after: readonly Upload[],
+): Upload[] {
+  const removed = before.filter((one) => !after.includes(one));
+  return joinUploads(
+    omitUploads(stored, removed),
+    after.filter((one) => !before.includes(one)),
+  );
+}
+
+function changeText(stored: string, before: string, after: string): string {
+  if (stored === before) return after;
+  const [theirs, known, own] = [
+    stored.split('\n'),
+    new Set(before.split('\n')),
+    new Set(after.split('\n')),
+  ];
+  const seen = new Set([...theirs, ...known]);
+  const kept = theirs.filter((line) => own.has(line) || !known.has(line));
+  return [...kept, ...after.split('\n').filter((line) => !seen.has(line))].join('\n').trimStart();
+}
+
+/** Reads and writes in one transaction, like idb-keyval's `update`, but deletes an empty input. */
+const updateInput = <Name extends keyof GradingInputs>(
+  key: [id: string, name: Name],
+  change: (stored: GradingInputs[Name]) => GradingInputs[Name],
+): Promise<GradingInputs[Name] | undefined> =>
+  attempt(() =>
+    database('readwrite', async (store) => {
+      const value = change((await promisifyRequest(store.get(key))) ?? NO_INPUTS[key[1]]);
+      if (isEmptyInput(value)) store.delete(key);
+      else store.put(value, key);
+      await promisifyRequest(store.transaction);
+      return value;
+    }),
+  );
+
+/**
+ * Applies this tab's additions and removals to what is stored, which another tab or a restore may
+ * have changed since `before`. Returns the inputs that differ from this tab's for that reason.
+ */
+export async function saveInputs(
+  id: string,
+  before: GradingInputs,
+  { uploads, text, roster }: Partial<GradingInputs>,
+): Promise<Partial<GradingInputs>> {
+  const [allUploads, allText] = await Promise.all([
+    uploads &&
+      updateInput([id, 'uploads'], (stored) => changeUploads(stored, before.uploads, uploads)),
+    text === undefined
+      ? text
+      : updateInput([id, 'text'], (stored) => changeText(stored, before.text, text)),
+    roster !== undefined && updateInput([id, 'roster'], () => roster),
+  ]);
+  // What storage has refused is only in this tab.
+  if (storageFailureStore.getState()) return {};
+  const isAsShown =
+    allUploads?.length === uploads?.length &&
+    omitUploads(allUploads ?? [], uploads ?? []).length === 0;
+  return {
+    ...(allUploads && !isAsShown && { uploads: allUploads }),
+    ...(allText !== undefined && allText !== text && { text: allText }),
+  };
 }
 
 /** Version 0.6 stored an empty text and roster for whatever was chosen. Uploads are too large to read here. */
@@ -99,10 +189,8 @@ const FORMAT = {
 };
 
 /** This browser's come last, because the last download from an LMS counts. */
-function combineUploads(own: readonly Upload[], offered: readonly Upload[]): readonly Upload[] {
-  const known = new Set(own.map(FORMAT.stringify));
-  return [...offered.filter((one) => !known.has(FORMAT.stringify(one))), ...own];
-}
+const combineUploads = (own: readonly Upload[], offered: readonly Upload[]): readonly Upload[] =>
+  joinUploads(offered, own);
 
 export function joinTexts(earlier: string, added: string): string {
   if (earlier.includes(added)) return earlier;

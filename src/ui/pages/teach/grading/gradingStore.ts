@@ -4,7 +4,6 @@ import type { Activity } from '../../../../assignments/activity';
 import { getActivityDocument, readActivityText } from '../../../../assignments/activity';
 import { openRosterFile } from '../../../../grading/rosters/rosterFile';
 import { requireValue } from '../../../lib/labels/formatProblems';
-import { listDraftNames } from './activityChoices';
 import { checkTaskAnswers } from './checkTaskAnswers';
 import type { Surroundings } from './findGrading';
 import { describeVersion, findBuiltInLab, findGradingId, isUnclaimed } from './findGrading';
@@ -17,6 +16,7 @@ import {
   NO_INPUTS,
   isEmptyInput,
   joinTexts,
+  joinUploads,
   listIdsWithInputs,
   loadInputs,
   loadLastActivity,
@@ -57,27 +57,29 @@ export function cancelGrading(): void {
 
 /** Cancels any grading and clears its result, which is now out of date. */
 export function setInputs(change: Partial<GradingInputs>): void {
-  const { version } = gradingStore.getState();
+  const before = gradingStore.getState();
+  const { version } = before;
   cancelGrading();
   gradingStore.setState(change);
   if (version === null) return;
   // Material that was only looked at must not claim an ID.
   if (!Object.values(change).every(isEmptyInput)) rememberVersion(version);
-  saveInputs(version.id, change);
+  const after = gradingStore.getState();
+  void saveInputs(version.id, before, change).then((stored) => showStoredInputs(after, stored));
 }
 
-/** A ZIP file or folder that is added again replaces the earlier one. Students' own files often share a name. */
-export function joinUploads(earlier: readonly Upload[], added: readonly Upload[]): Upload[] {
-  const isReplaced = ({ names, files }: Upload): boolean =>
-    files.every(({ path }) => /\/|\.zip$/i.test(path)) &&
-    added.some((one) => one.names.join() === names.join());
-  return [...earlier.filter((one) => !isReplaced(one)), ...added];
+/** Shows another tab's changes, unless this tab has moved on since `saved`. */
+function showStoredInputs(saved: GradingState, stored: Partial<GradingInputs>): void {
+  const { version, uploads, text, progress, result } = gradingStore.getState();
+  const isCurrent = version === saved.version && uploads === saved.uploads && text === saved.text;
+  if (!isCurrent || Object.keys(stored).length === 0) return;
+  gradingStore.setState(stored);
+  if (progress ?? result) void gradeInputs();
 }
 
 export const readSurroundings = async (): Promise<Surroundings> => ({
   storedIds: [...new Set([...(await listIdsWithInputs()), ...storedMarks.ids()])],
   graded: gradedVersionsStore.read(),
-  drafts: listDraftNames(),
 });
 
 /** Version 0.6 kept only the last graded file. It claims its grading, which a renamed file can then find. */
@@ -114,8 +116,8 @@ export async function chooseActivity(activity: Activity, chosenId?: string): Pro
   if (before.activity === null)
     setInputs({
       ...(before.uploads.length > 0 && { uploads: joinUploads(stored.uploads, before.uploads) }),
-      text: joinTexts(stored.text, before.text),
-      roster: before.roster ?? stored.roster,
+      ...(before.text !== '' && { text: joinTexts(stored.text, before.text) }),
+      ...(before.roster && { roster: before.roster }),
     });
   void saveLastActivity(JSON.stringify(getActivityDocument(activity)));
   void gradeInputs();
