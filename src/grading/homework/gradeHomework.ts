@@ -1,7 +1,10 @@
 /** Grades a class's homework, with one result for each student. The page and the CLI both use it. */
 import { groupBy } from '../../lib/collections/groupBy';
 import type { Result } from '../../scenario/types';
-import { failWithProblem } from '../../scenario/validation/validationProblems';
+import {
+  failWithProblem,
+  formatValueForErrorMessage,
+} from '../../scenario/validation/validationProblems';
 import { MAX_GRADED_ANSWERS } from '../../lessons/limits';
 import type { LoadedLesson } from '../../lessons/readLesson';
 import { requireAuthorsFile } from '../../lessons/studentsCopy';
@@ -59,8 +62,15 @@ function checkLesson(item: ReceivedItem, title: string, instance: StudentInstanc
 function listLatestAttempts(attempts: readonly Attempt[]): Attempt[] {
   const own = attempts.filter(({ owner }) => owner === undefined);
   const candidates = own.length > 0 ? own : attempts;
-  const latest = findLatestTime(candidates.map(({ sender }) => sender?.sentAt));
-  return candidates.filter(({ sender }) => (sender?.sentAt ?? latest) === latest);
+  // If a table does not show whether the day or the month comes first, either reading may be right.
+  const latest = [0, 1].flatMap((reading) => {
+    const times = candidates.map(
+      ({ sender }) => sender?.sentAt ?? sender?.tableTime?.readings[reading],
+    );
+    const last = findLatestTime(times);
+    return candidates.filter((_, at) => (times[at] ?? last) === last);
+  });
+  return candidates.filter((one) => latest.includes(one));
 }
 
 /** A student's clock may be wrong, so it decides only what the LMS's times leave open. */
@@ -85,11 +95,24 @@ function describeUnassigned(item: AssignedItem): string {
   return [source, who, problem ?? 'No submission link was found.'].filter(Boolean).join(': ');
 }
 
-function listNotes({ attempts, counted }: StudentWork, items: readonly AssignedItem[]): string[] {
+function noteStudentClock({ attempts, counted }: StudentWork): string[] {
+  const open = listLatestAttempts(attempts);
+  if (open.every(({ link }) => link === counted?.link)) return [];
+  const times = open.flatMap(({ sender }) => sender?.tableTime ?? []);
+  const unread = times.find(({ readings }) => readings.includes(undefined));
+  const unclear = times.find(({ readings }) => readings[0] !== readings[1]);
+  if (times.length === 0 && counted?.sender?.kind !== 'account') return [];
+  const reason = unread
+    ? `The time ${formatValueForErrorMessage(unread.text)} could not be read`
+    : unclear && times.some(({ text }) => text !== unclear.text)
+      ? `The day or the month may come first in ${formatValueForErrorMessage(unclear.text)}`
+      : 'No readable time in the download tells which is later';
+  return [`${reason}, so the student's clock decided.`];
+}
+
+function listNotes(work: StudentWork, items: readonly AssignedItem[]): string[] {
+  const { attempts, counted } = work;
   const count = new Set(attempts.map(({ link }) => link)).size;
-  const isByClock =
-    counted?.sender?.kind === 'account' &&
-    listLatestAttempts(attempts).some(({ link }) => link !== counted.link);
   // Next to a submission, a file without a link is just a comment or a drawing.
   const problems = items.filter(
     ({ problem, link }) => problem && (counted === null || link !== ''),
@@ -99,9 +122,7 @@ function listNotes({ attempts, counted }: StudentWork, items: readonly AssignedI
     ...(count > 1
       ? [`Sent ${count} submissions. The latest with the student's own ID counts.`]
       : []),
-    ...(isByClock
-      ? ["No readable time in the download tells which is later, so the student's clock decided."]
-      : []),
+    ...noteStudentClock(work),
     ...new Set(problems.map(describeProblem)),
   ];
 }

@@ -71,6 +71,16 @@ describe('homework', () => {
       'Tuesday, 1 December 2026, 8:05 AM',
     ],
     ['submitted', '2026-11-30 23:50:10 UTC', '2026-11-30 23:50:40 UTC'],
+    ['Timestamp', '2026-11-30T23:50:10.250Z', '2026-11-30T23:50:10.750Z'],
+    ['Timestamp', '2026-12-01T09:00:00+05:30', '2026-11-30T23:00:00-0500'],
+    ['Timestamp', '2026/11/01 1:40:00 AM PDT', '2026/11/01 1:10:00 AM PST'],
+    ['Timestamp', '2026/10/25 2:40:00 AM GMT+2', '2026/10/25 2:10:00 AM GMT+1'],
+    ['Timestamp', '2026/11/30 11:00:00 AM IST', '2026/11/30 1:00:00 PM IST'],
+    ['Timestamp', '2026-11-30', '2026-12-01'],
+    ['Timestamp', '11/30/2026 23:50:00', '12/1/2026 8:05:00'],
+    ['Timestamp', '30.11.2026 23:50', '01.12.2026 08:05'],
+    // Whether the day or the month comes first, the second is later.
+    ['Timestamp', '3/4/2026 10:00:00', '3/5/2026 9:00:00'],
   ])('follows the column %s', async (column, earlier, later) => {
     const table = `ID number,${column},Response\nz3100,"${later}",${second}\nz3100,"${earlier}",${first}`;
     expect(await grade('quiz.csv', table)).toEqual([6]);
@@ -83,6 +93,19 @@ describe('homework', () => {
     const content = `ID number,Submitted,Response\nz3100,2026-11-30 23:50,${first}\nz3100,${time},${second}`;
     const { students } = await gradeAtOnce(lesson, [{ path: 'quiz.csv', content }]);
     expect(students[0]!.notes.slice(1)).toEqual(notes);
+  });
+
+  it.each([
+    ['3/4/2026 10:00', '4/3/2026 10:00', '', 4, 'The day or the month may come first in "3/4/2026'],
+    ['3/4/2026 10:00', '4/3/2026 10:00', '4/13/2026 10:00', 6, 'The latest'],
+    ['4/3/2026 10:00', '3/4/2026 10:00', '13/4/2026 10:00', 6, 'The latest'],
+    ['4/13/2026 10:00', '14/4/2026 10:00', '', 4, '"4/13/2026 10:00" could not be read'],
+    ['2026-04-03 10:00 IST', '2026-04-03 11:00 UTC', '', 4, 'IST" could not be read'],
+  ])('orders %s and %s, given a classmate’s %j', async (one, other, third, total, note) => {
+    const content = `Name,Timestamp,Response\nZoë Ek,${one},${first}\nZoë Ek,${other},${second}\nBo Li,${third},`;
+    const { students } = await gradeAtOnce(lesson, [{ path: 'form.csv', content }]);
+    const student = students.find(({ id }) => id === 'z3100');
+    expect([student?.total, student?.notes.at(-1)]).toEqual([total, expect.stringContaining(note)]);
   });
 
   it.each([

@@ -3,7 +3,8 @@ import { readStudentSubmissions } from '../submissions/readSubmissions';
 import type { StudentSubmission } from '../submissions/types';
 import type { IncrementalWork } from '../tasks/taskAnswerReplayer';
 import type { Sender } from './senders';
-import { findLmsSender, findSenderInPath, findSenderInText } from './senders';
+import { findLmsSender, findSenderInPath, findSenderInText, findTimeCell } from './senders';
+import { parseTimeColumn } from './attemptTimes';
 import type { HomeworkSubmission } from '../../lessons/submission';
 import {
   SUBMISSION_FILE_HEADING,
@@ -66,8 +67,9 @@ function* receiveFile(file: InputText): IncrementalWork<readonly ReceivedItem[]>
   if (isPersonal)
     return [...links].map((one) => ({ source, sender: fileSender, ...decodeLink(one) }));
   const items: ReceivedItem[] = [];
-  for (const one of found) {
-    const sender = findSenderInText(one) ?? (links.size === 1 ? fileSender : null);
+  const times = parseTimeColumn(found.map(findTimeCell));
+  for (const [at, one] of found.entries()) {
+    const sender = findSenderInText(one, times[at]) ?? (links.size === 1 ? fileSender : null);
     const isEmptyRow = one.fragment === '' && sender?.kind !== 'email';
     const content = isEmptyRow ? { link: '', submission: null } : decodeLink(one.fragment);
     items.push({ source, sender, ...content });

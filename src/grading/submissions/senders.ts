@@ -6,6 +6,7 @@ import {
   getIdentifierKind,
   isEmailAddress,
 } from '../rosters/rosterColumns';
+import type { TableTime } from './attemptTimes';
 import { parseAttemptTime } from './attemptTimes';
 
 /** What Canvas, Moodle, Brightspace and Blackboard call the key in their file names. */
@@ -24,6 +25,8 @@ export interface Sender {
   readonly lmsId?: { readonly column: LmsColumn; readonly value: string };
   /** When the attempt was handed in, by the LMS's clock. It sorts as text, as in `2026-03-09 21:10`. */
   readonly sentAt?: string | undefined;
+  /** The same for a table's row. */
+  readonly tableTime?: TableTime | undefined;
   /** The group that handed in the file for this member. */
   readonly group?: string;
   /** Why the name and the number may not be one student's, and whether the number still counts. */
@@ -100,7 +103,13 @@ export function findSenderInPath(path: string): Sender {
 const TIME_COLUMN =
   /^(?:last modified \(submission\)|submitted(?: at| on)?|submission (?:date|time)|completed|completion time|timestamp)$/i;
 
-export function findSenderInText({ note, columns = {} }: StudentSubmission): Sender | null {
+export const findTimeCell = ({ columns = {} }: StudentSubmission): string =>
+  Object.entries(columns).find(([header]) => TIME_COLUMN.test(header))?.[1] ?? '';
+
+export function findSenderInText(
+  { note, columns = {} }: StudentSubmission,
+  tableTime?: TableTime,
+): Sender | null {
   const { Email: address, Subject: subject } = columns;
   if (address !== undefined && subject !== undefined)
     return { kind: 'email', name: note === address ? '' : note, ids: address ? [address] : [] };
@@ -114,11 +123,10 @@ export function findSenderInText({ note, columns = {} }: StudentSubmission): Sen
   const ids = identifiers
     .filter((x) => getIdentifierKind(header[x] ?? '') !== 'id' || identifiers.length === 1)
     .flatMap((x) => cells[x] ?? []);
-  const sentAt = parseAttemptTime(cells[header.findIndex((one) => TIME_COLUMN.test(one))] ?? '');
-  if (ids.length > 0) return { kind: 'account', name, ids, sentAt };
+  if (ids.length > 0) return { kind: 'account', name, ids, tableTime };
   return note === ''
     ? null
-    : { kind: 'label', name: name || note, ids: findIdsInText(note), sentAt };
+    : { kind: 'label', name: name || note, ids: findIdsInText(note), tableTime };
 }
 
 export const describeSender = ({ name, ids, lmsId }: Sender): string =>
