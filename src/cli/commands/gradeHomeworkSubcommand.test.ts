@@ -15,6 +15,10 @@ const files = new Map([
   ['homework.json', homework],
   ['lesson.json', homework.replace('"mode": "homework",', '')],
   ['roster.txt', 'a1001\nb2002\nc3003\n'],
+  [
+    'canvas.csv',
+    'Student,SIS User ID,Section,Homework 1: leader election (3)\nAnn Ek,a1001,A,EX\nBo Li,b2002,A,',
+  ],
   ['note.txt', 'Sorry, I was ill.'],
   ['students.json', JSON.stringify(createStudentsCopy(JSON.parse(homework)))],
   [
@@ -54,7 +58,7 @@ it('grades several inputs, and lists who is missing', async () => {
 
 it('prints a gradebook file', async () => {
   const { out } = await runGrade('homework.json a.txt --gradebook moodle');
-  expect(out).toMatch(/^ID number,.*\r\na1001,,6,\r\n$/);
+  expect(out).toMatch(/^ID number,.*\r\na1001,,6,Points: 6 of 6\. \[Conclave \w+\]\r\n$/);
 });
 
 it('overwrites what was entered in Moodle only with --replace', async () => {
@@ -68,9 +72,22 @@ it('overwrites what was entered in Moodle only with --replace', async () => {
   expect(replaced.log).toContain('Replaced: Ann Ek');
 });
 
+it('overwrites what was entered in Canvas only with --replace', async () => {
+  const line = 'homework.json a.txt - --gradebook canvas --roster';
+  const kept = await runGrade(`${line} canvas.csv`);
+  expect(kept.out.match(/Ann Ek|Bo Li/g)).toEqual(['Bo Li']);
+  expect(kept.log).toContain('Left alone: Ann Ek: Canvas has the grade EX.');
+  expect((await runGrade(`${line} canvas.csv --replace`)).out).toContain('Ann Ek');
+  expect((await runGrade(`${line} roster.txt`)).log).toContain('overwrites any existing grades');
+});
+
 it.each([
   ['students.json a.txt', 2, 'Use the author’s file instead.'],
-  ['homework.json a.txt --gradebook canvas --replace', 1, '--replace needs --gradebook moodle-'],
+  [
+    'homework.json a.txt --gradebook canvas --replace',
+    1,
+    'and the export from your LMS as --roster',
+  ],
   ['lesson.json a.txt --replace', 1, '--replace needs a lesson with "mode": "homework".'],
   ['homework.json note.txt', 2, 'No submission for "Homework 1: leader election" was found.'],
   ['homework.json a.txt --gradebook ilias', 1, 'must be moodle-worksheet, moodle or canvas'],

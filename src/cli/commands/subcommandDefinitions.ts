@@ -36,7 +36,7 @@ const LESSON: CliParameterSpec = [
 
 const REPLACE: CliParameterSpec = [
   '--replace',
-  'with moodle-worksheet: also overwrite what was entered in Moodle',
+  'with --gradebook: also overwrite what was entered in the LMS',
 ];
 const ID_COLUMN: CliParameterSpec = [
   '--id-column <name>',

@@ -5,8 +5,8 @@ import { GRADEBOOKS, listGradebookStudents } from '../../grading/gradebooks/grad
 import {
   findExportedColumns,
   findWorksheetProblem,
-  listManualEntries,
 } from '../../grading/gradebooks/moodleWorksheet';
+import { findGradeColumns, listManualEntries } from '../../grading/gradebooks/manualEntries';
 import { truncateWithEllipsis } from '../../scenario/validation/validationProblems';
 import { createUsageError } from '../exitCodesAndErrors';
 import type { CliArgs } from './optionParsing';
@@ -17,9 +17,9 @@ export function parseGradebookOption({ options, flags }: CliArgs): Gradebook | u
   const { gradebook, out, format, roster } = options;
   const choice =
     gradebook === undefined ? undefined : parseChoiceOption('gradebook', gradebook, GRADEBOOKS);
-  if (flags.has('replace') && (choice !== 'moodle-worksheet' || roster === undefined))
+  if (flags.has('replace') && (choice === undefined || roster === undefined))
     throw createUsageError(
-      '--replace needs --gradebook moodle-worksheet, and the worksheet from Moodle as --roster.',
+      '--replace needs --gradebook, and the export from your LMS as --roster.',
     );
   if (choice !== undefined && out === undefined && format !== undefined)
     throw createUsageError('--gradebook and --format can be used together only with --out.');
@@ -32,13 +32,14 @@ export function requireUsableGradebook(grades: ClassGrades, gradebook?: Gradeboo
 }
 
 function listManualFindings(grades: ClassGrades, replaces: boolean): string[] {
-  const lines = listManualEntries(grades).map(({ student, grade, comment }) => {
+  const entries = listManualEntries(grades);
+  const lines = entries.map(({ student, lms, grade, comment }) => {
     const quoted = comment && ` and the comment "${truncateWithEllipsis(comment, 60)}"`;
-    return `${replaces ? 'Replaced' : 'Left alone'}: ${student.name || student.id}: Moodle has ${grade ? `the grade ${grade}` : 'no grade'}${quoted}. Conclave gives ${student.total} of ${grades.maxTotal} points.`;
+    return `${replaces ? 'Replaced' : 'Left alone'}: ${student.name || student.id}: ${lms} has ${grade ? `the grade ${grade}` : 'no grade'}${quoted}. Conclave gives ${student.total} of ${grades.maxTotal} points.`;
   });
   return replaces || lines.length === 0
     ? lines
-    : [...lines, 'To overwrite what was entered in Moodle, add --replace.'];
+    : [...lines, `To overwrite what was entered in ${entries[0]?.lms}, add --replace.`];
 }
 
 export function listGradebookFindings(
@@ -49,7 +50,10 @@ export function listGradebookFindings(
   if (gradebook === undefined) return [];
   const leftOut = grades.students.length - listGradebookStudents(grades, gradebook).length;
   return [
-    ...(gradebook === 'moodle-worksheet' ? listManualFindings(grades, replaces) : []),
+    ...listManualFindings(grades, replaces),
+    gradebook !== 'moodle-worksheet' &&
+      findGradeColumns(grades) === null &&
+      `No roster with a column for "${grades.lesson}" was given, so the import overwrites any existing grades.`,
     leftOut > 0 &&
       `The gradebook file omits ${formatCountWithNoun(leftOut, 'row')} with no grade, a shared ID or no match in the roster.`,
     gradebook === 'moodle-worksheet' &&

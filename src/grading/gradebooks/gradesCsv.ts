@@ -4,9 +4,10 @@ import { BYTE_ORDER_MARK, formatCsvRow } from '../../lib/csvWriter';
 import { groupBy } from '../../lib/collections/groupBy';
 import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import type { ClassGrades, StudentGrade } from '../gradeTypes';
-import { listFeedback, listReasons } from './feedback';
+import { listReasons } from './feedback';
+import { findGradeColumns, listManualEntries } from './manualEntries';
 import { describeChange } from './markChanges';
-import { escapeComment, listWorksheetLines, listWorksheetStudents } from './moodleWorksheet';
+import { formatComment, listWorksheetLines, listWorksheetStudents } from './moodleWorksheet';
 import type { IdentifierKind } from '../rosters/rosterColumns';
 import { getIdentifierKind, isEmailAddress } from '../rosters/rosterColumns';
 
@@ -61,8 +62,7 @@ function listDetailedRows(grades: ClassGrades, base: string): Rows {
 }
 
 /** Moodle lets the lecturer map the columns. It needs one that identifies every student. */
-function listMoodleRows(grades: ClassGrades): Rows {
-  const students = listGradebookStudents(grades);
+function listMoodleRows(grades: ClassGrades, students: readonly StudentGrade[]): Rows {
   const candidates: readonly (readonly [string, (student: StudentGrade) => string])[] = [
     ['ID number', getStudentNumber],
     ['Email address', getEmail],
@@ -77,7 +77,7 @@ function listMoodleRows(grades: ClassGrades): Rows {
       ...identifiers.map(([, getCell]) => getCell(student)),
       student.name,
       student.total,
-      escapeComment(listFeedback(grades, student).join(' ')),
+      formatComment(grades, student),
     ]),
   ];
 }
@@ -86,15 +86,14 @@ function listMoodleRows(grades: ClassGrades): Rows {
  * Canvas requires these first columns, and takes every further one for an assignment. It finds a
  * student by its own ID, then by the SIS IDs, then by name.
  */
-function listCanvasRows(grades: ClassGrades): Rows {
-  const { lesson, maxTotal, students } = grades;
-  // The header of an existing assignment ends with its number, as in "Homework 1 (4711)".
-  const exported = Object.keys(students.find(({ roster }) => roster !== null)?.roster ?? {});
-  const assignment = exported.find((header) => header.replace(/ \(\d+\)$/, '') === lesson);
+function listCanvasRows(grades: ClassGrades, students: readonly StudentGrade[]): Rows {
+  const { lesson, maxTotal } = grades;
+  const existing = findGradeColumns(grades);
+  const assignment = existing?.lms === 'Canvas' ? existing.grade : lesson;
   return [
-    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', assignment ?? lesson],
+    ['Student', 'ID', 'SIS User ID', 'SIS Login ID', 'Section', assignment],
     ['Points Possible', '', '', '', '', maxTotal],
-    ...listGradebookStudents(grades).map((student) => {
+    ...students.map((student) => {
       const { name, roster, total } = student;
       const section = roster?.['Section'];
       const isFromCanvas = section !== undefined && roster?.['SIS Login ID'] !== undefined;
@@ -117,7 +116,7 @@ const formatRows = (rows: Rows): string => joinLines(rows.map(formatCsvRow));
 interface GradesCsvOptions {
   /** The app's URL, which makes the links in the detailed table clickable. */
   readonly base?: string;
-  /** Makes the worksheet replace the grades and comments that were entered in Moodle. */
+  /** Makes a gradebook file replace the grades and comments that were entered in the LMS. */
   readonly replaces?: boolean;
 }
 
@@ -127,8 +126,10 @@ export function formatGradesCsv(
   { base = '', replaces = false }: GradesCsvOptions = {},
 ): string {
   if (gradebook === undefined) return formatRows(listDetailedRows(grades, base));
-  if (gradebook === 'moodle-worksheet') return joinLines(listWorksheetLines(grades, replaces));
-  return formatRows(gradebook === 'moodle' ? listMoodleRows(grades) : listCanvasRows(grades));
+  const kept = new Set(replaces ? [] : listManualEntries(grades).map(({ student }) => student));
+  const students = listGradebookStudents(grades, gradebook).filter((one) => !kept.has(one));
+  if (gradebook === 'moodle-worksheet') return joinLines(listWorksheetLines(grades, students));
+  return formatRows((gradebook === 'moodle' ? listMoodleRows : listCanvasRows)(grades, students));
 }
 
 /** The file that the page and `grade --out` save. Only the one for spreadsheets needs a byte order mark. */

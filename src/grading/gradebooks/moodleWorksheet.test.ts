@@ -6,7 +6,7 @@ import type { ClassGrades } from '../gradeTypes';
 import { readRoster } from '../rosters/roster';
 import { unwrap } from '../testing/sampleHomework';
 import { formatGradesCsv } from './gradesCsv';
-import { listManualEntries } from './moodleWorksheet';
+import { listManualEntries } from './manualEntries';
 
 const ENGLISH =
   'Identifier,Full name,Email address,Status,Grade,Maximum grade,Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments';
@@ -54,6 +54,9 @@ describe.each([ENGLISH, GERMAN])('worksheet %#', (header) => {
     ['its own comment, whose grade Moodle refused', '', OURS],
     ['full points from 0.6', '20.00', 'Points: 7 of 7.'],
     ['homework from 0.6', '8.57', FORMER_HOMEWORK],
+    ['a fraction from 0.6', '8.57', FORMER_HOMEWORK.replace('none.', '2.5.')],
+    ['named nodes from 0.6', '8.57', FORMER_HOMEWORK.replace('none.', 'east, west.')],
+    ['a cut option from 0.6', '8.57', FORMER_HOMEWORK.replace('never))', 'nev…)')],
     ['a program from 0.6', '8.57', FORMER_PROGRAM],
   ])('updates %s', (_, grade, comment) => {
     expect(listRows(gradeAgainst(grade, comment, 7, header))).toEqual([
@@ -73,6 +76,13 @@ describe.each([ENGLISH, GERMAN])('worksheet %#', (header) => {
     ['praise after a comment from 0.6', '20.00', 'Points: 7 of 7. Well done!'],
     ['a sentence after homework from 0.6', '8.57', `${FORMER_HOMEWORK} See me.`],
     ['a sentence inside it', '8.57', FORMER_HOMEWORK.replace('none.', 'none. Why?')],
+    ['words after a number', '8.57', FORMER_HOMEWORK.replace('none.', '8, but do see me.')],
+    ['one word after a number', '8.57', FORMER_HOMEWORK.replace('none.', '8, sorry.')],
+    ['words after a given answer', '8.57', FORMER_HOMEWORK.replace('S2;', 'S2 as in class;')],
+    ['words after an option', '8.57', FORMER_HOMEWORK.replace(')).', ')), so see me (room 2).')],
+    ['words after a task', '8.57', FORMER_HOMEWORK.replace('action.', 'action, a near miss.')],
+    ['words after a mark', '8.57', FORMER_HOMEWORK.replace('to 3.', 'to 3 on appeal.')],
+    ['words after a shrunk run', '8.57', FORMER_PROGRAM.replace('way.', 'way, as I said.')],
     ['a sentence after a program from 0.6', '8.57', `${FORMER_PROGRAM} Nice style.`],
   ])('leaves %s alone, unless told to replace it', (_, grade, comment) => {
     const grades = gradeAgainst(grade, comment, 7, header);
@@ -93,4 +103,55 @@ it('recognizes the lecturer’s note in a comment from 0.6', () => {
   const change = { isAccepted: true, note: 'Shown in the lab', computedTotal: 7 };
   expect(listRows(grades)).toEqual([]);
   expect(listRows({ ...grades, students: [{ ...grades.students[0]!, change }] })).toHaveLength(1);
+});
+
+it('notices words after what a test expects, if the test still fails', () => {
+  const expected = 'It crashed. Expected: One node leads';
+  const countRows = (end: string): number => {
+    const grades = gradeAgainst('8.57', `Points: 3 of 7. “Old title”: ${expected}${end}`, 3);
+    const scores = [{ points: 3, reason: `${expected}.` }];
+    return listRows({ ...grades, students: [{ ...grades.students[0]!, scores }] }).length;
+  };
+  expect([countRows('.'), countRows(', so see me.')]).toEqual([1, 0]);
+});
+
+describe('the other gradebook files', () => {
+  const CANVAS = 'Student,SIS User ID,Section,Resit: Week 9 (7),week 9 (8)';
+  const MOODLE = 'Full name,ID number,Week 8 (Real),Week 9 (Real),Week 9 (Feedback)';
+  const TRANSLATED =
+    'Name,ID-Nummer,Aufgabe: Week 9 (Punkte),Aufgabe: Week 9 (Prozent),Aufgabe: Week 9 (Feedback)';
+  const OWN = csvParseRows(formatGradesCsv(gradeAgainst('', '', 3), 'moodle'))[1]!.at(-1)!;
+
+  it.each([
+    [CANVAS, ['A', '1.00', ''], true],
+    [CANVAS, ['A', '1.00', '7,00'], true],
+    [CANVAS, ['A', '', '6.50'], false],
+    [CANVAS, ['A', '', 'EX'], false],
+    [MOODLE, ['1.00', '-', ''], true],
+    [MOODLE, ['-', '7.00', ''], true],
+    [MOODLE, ['-', '3.00', OWN], true],
+    [MOODLE, ['-', '7.00', '“Task”: Not attempted.'], true],
+    [MOODLE, ['-', '3.00', '“Task”: Not attempted.'], false],
+    [MOODLE, ['-', '4.00', OWN], false],
+    [MOODLE, ['-', '3.00', `${OWN} See me.`], false],
+    [MOODLE, ['-', '7.00', 'Oral exam'], false],
+    [MOODLE, ['-', '-', 'Ill'], false],
+    [MOODLE, ['-', '0.00', ''], false],
+    [TRANSLATED, ['3,00', '42,86 %', OWN], true],
+    [TRANSLATED, ['-', '-', ''], true],
+    [TRANSLATED, ['5,00', '71,43 %', ''], false],
+  ])('given %s with %j, writes the row: %s', (header, cells, isWritten) => {
+    const text = `${header}\n${formatCsvRow(['Ann Ek', 's77', ...cells])}`;
+    const roster = unwrap(readRoster(text)).students[0]!.columns;
+    const base = gradeAgainst('', '');
+    const grades = { ...base, students: [{ ...base.students[0]!, roster }] };
+    const gradebook = header === CANVAS ? 'canvas' : 'moodle';
+    expect(formatGradesCsv(grades, gradebook).includes('Ann Ek')).toBe(isWritten);
+    expect(listManualEntries(grades)).toHaveLength(isWritten ? 0 : 1);
+    expect(formatGradesCsv(grades, gradebook, { replaces: true })).toContain('Ann Ek');
+  });
+
+  it('leaves out of the CSV for Moodle what the worksheet shows as entered', () => {
+    expect(formatGradesCsv(gradeAgainst('12.00', 'Late'), 'moodle')).not.toContain('Ann Ek');
+  });
 });

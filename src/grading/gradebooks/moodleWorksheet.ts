@@ -4,13 +4,12 @@ import { formatCsvRow } from '../../lib/csvWriter';
 import type { ClassGrades, Flag, StudentGrade } from '../gradeTypes';
 import { detectGroupWork } from '../rosters/lmsAccounts';
 import { listFeedback } from './feedback';
-import { markComment, readOwnComment } from './worksheetComments';
+import { markComment } from './worksheetComments';
 import type { WorksheetColumns } from './worksheetColumns';
 import {
   ENGLISH_WORKSHEET,
   findParticipantNumber,
   findWorksheetColumns,
-  parseGrade,
   readCell,
 } from './worksheetColumns';
 
@@ -58,63 +57,34 @@ export function findWorksheetProblem(grades: ClassGrades): string | null {
 }
 
 /** Moodle shows a comment as HTML. */
-export const escapeComment = (text: string): string =>
+const escapeComment = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
 
-const scalePoints = ({ maxTotal }: ClassGrades, { total }: StudentGrade, max: number): number =>
-  roundDecimal(((total ?? 0) * max) / (maxTotal || 1), 2);
+export const scalePoints = (
+  { maxTotal }: ClassGrades,
+  { total }: StudentGrade,
+  max: number,
+): number => roundDecimal(((total ?? 0) * max) / (maxTotal || 1), 2);
 
-/** What the exported worksheet has for a student. */
-export interface MoodleEntry {
-  readonly student: StudentGrade;
-  readonly grade: string;
-  readonly comment: string;
-}
-
-const countDecimals = (cell: string): number => /^\d+[.,](\d+)$/.exec(cell)?.[1]?.length ?? 0;
-
-/** Returns the rows whose grade or comment a person has entered or changed in Moodle. */
-export function listManualEntries(grades: ClassGrades): MoodleEntry[] {
-  const exported = findExportedColumns(grades);
-  if (exported === null) return [];
-  const { maxGrade, feedback } = exported;
-  const entries = listWorksheetStudents(grades).map((student) => ({
-    student,
-    grade: readCell(student.roster, exported.grade) ?? '',
-    comment: (feedback && readCell(student.roster, feedback)) ?? '',
-  }));
-  // Moodle rounds grades as the course says, and a spreadsheet drops the zeros at their end.
-  const cells = entries.flatMap(({ student }) => Object.values(student.roster ?? {}));
-  const decimals = cells.reduce((most, cell) => Math.max(most, countDecimals(cell)), 0);
-  const isShownAs = (written: number, cell: string): boolean =>
-    roundDecimal(roundDecimal(written, 2), Math.min(2, decimals)) === parseGrade(cell);
-  return entries.filter(({ student, grade, comment }) => {
-    const hasGrade = /[\p{L}\p{N}]/u.test(grade);
-    // Without comments, nothing tells who wrote a grade, but an equal one changes nothing.
-    if (feedback === undefined)
-      return hasGrade && parseGrade(grade) !== scalePoints(grades, student, maxGrade);
-    if (comment === '') return hasGrade;
-    const share = readOwnComment(comment, listFeedback(grades, student));
-    return share === null || (hasGrade && !isShownAs(share * maxGrade, grade));
-  });
+export function formatComment(grades: ClassGrades, student: StudentGrade): string {
+  const points = `Points: ${student.total} of ${grades.maxTotal}.`;
+  return escapeComment(markComment([points, ...listFeedback(grades, student)].join(' ')));
 }
 
 /** Returns the lines of the file. Moodle keeps the grade and the comment of a student who has no line. */
-export function listWorksheetLines(grades: ClassGrades, replaces: boolean): string[] {
+export function listWorksheetLines(
+  grades: ClassGrades,
+  students: readonly StudentGrade[],
+): string[] {
   const exported = findExportedColumns(grades);
   const { identifier, grade, modified, feedback, maxGrade } = exported ?? ENGLISH_WORKSHEET;
-  const kept = new Set(replaces ? [] : listManualEntries(grades).map(({ student }) => student));
-  const formatComment = (one: StudentGrade): string =>
-    [`Points: ${one.total} of ${grades.maxTotal}.`, ...listFeedback(grades, one)].join(' ');
-  const rows = listWorksheetStudents(grades)
-    .filter((student) => !kept.has(student))
-    .map((student) => [
-      findIdentifier(student, exported),
-      scalePoints(grades, student, maxGrade),
-      // With this time, Moodle protects a grade that was changed after the download.
-      readCell(student.roster, modified) || '-',
-      escapeComment(markComment(formatComment(student))),
-    ]);
+  const rows = students.map((student) => [
+    findIdentifier(student, exported),
+    scalePoints(grades, student, maxGrade),
+    // With this time, Moodle protects a grade that was changed after the download.
+    readCell(student.roster, modified) || '-',
+    formatComment(grades, student),
+  ]);
   return [[identifier, grade, modified, feedback], ...rows].map((row) =>
     row
       .slice(0, feedback === undefined ? -1 : undefined)

@@ -15,6 +15,7 @@ import {
 } from '../testing/sampleHomework';
 import { findCopiedAnswers } from './findCopiedAnswers';
 import type { ClassGrades } from '../gradeTypes';
+import { markComment } from '../gradebooks/worksheetComments';
 import { formatGradesCsv } from '../gradebooks/gradesCsv';
 import { applyChange, createChangeMatcher, recordChange } from '../gradebooks/markChanges';
 import { findWorksheetProblem } from '../gradebooks/moodleWorksheet';
@@ -288,7 +289,7 @@ describe('CSV', () => {
 
   it('gives Moodle only identifiers that every graded student has', async () => {
     expect(formatGradesCsv(await gradeText(toUrl(ada), ROSTER), 'moodle')).toBe(
-      `ID number,Email address,Full name,${TITLE},Feedback\r\ns1001,ada@example.org,Ada Lovelace,6,\r\n`,
+      `ID number,Email address,Full name,${TITLE},Feedback\r\ns1001,ada@example.org,Ada Lovelace,6,${markComment('Points: 6 of 6.')}\r\n`,
     );
     const grades = await gradeText(
       `${toUrl(ada)}\n${toUrl(bob)}`,
@@ -350,7 +351,7 @@ describe('Moodle', () => {
     const accepted = applyChange(row, change, { submission: 1, maxTotal: 6 });
     expect([row.total, accepted.total]).toEqual([0, 6]);
     expect(formatGradesCsv({ ...grades, students: [accepted] }, 'moodle')).toContain(
-      'Bob Kahn,6,A typo.\r',
+      `Bob Kahn,6,${markComment('Points: 6 of 6. A typo.')}\r`,
     );
     expect(applyChange(row, change, { submission: 2, maxTotal: 6 }).flags.at(-1)?.kind).toBe(
       'outdatedChange',

@@ -78,16 +78,17 @@ export const gradingTexts = {
     '100, in English. For group work, other settings or a second upload, open Moodle’s worksheet as the roster',
   'grading.leftOut': '{{count}} left out, matching no student or several: {{names}}',
   'grading.secondUpload': 'After any change in Moodle, open a fresh worksheet as the roster.',
-  'grading.manual.title': 'Entered in Moodle',
+  'grading.noColumn': 'Overwrites existing grades, because no roster has a column with this title.',
+  'grading.manual.title': 'Entered in {{lms}}',
   'grading.manual.kept_one':
-    '{{count}} student has a grade or comment that was entered in Moodle. The worksheet leaves it alone.',
+    '{{count}} student has a grade or comment that was entered in {{lms}}. The gradebook files leave it alone.',
   'grading.manual.kept_other':
-    '{{count}} students have a grade or comment that was entered in Moodle. The worksheet leaves them alone.',
+    '{{count}} students have a grade or comment that was entered in {{lms}}. The gradebook files leave them alone.',
   'grading.manual.replaced_one':
-    '{{count}} student has a grade or comment that was entered in Moodle. The worksheet replaces it.',
+    '{{count}} student has a grade or comment that was entered in {{lms}}. The gradebook files replace it.',
   'grading.manual.replaced_other':
-    '{{count}} students have a grade or comment that was entered in Moodle. The worksheet replaces them.',
-  'grading.manual.row': ': {{grade}} in Moodle, {{total}} of {{maxTotal}} points here.',
+    '{{count}} students have a grade or comment that was entered in {{lms}}. The gradebook files replace them.',
+  'grading.manual.row': ': {{grade}} in {{lms}}, {{total}} of {{maxTotal}} points here.',
   'grading.manual.noGrade': 'no grade',
   'grading.manual.replace': 'Replace with Conclave’s grades and comments',
   'grading.needsRoster': 'Needs a roster with these students.',

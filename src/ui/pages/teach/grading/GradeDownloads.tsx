@@ -12,9 +12,9 @@ import {
 import {
   findExportedColumns,
   findWorksheetProblem,
-  listManualEntries,
 } from '../../../../grading/gradebooks/moodleWorksheet';
-import type { MoodleEntry } from '../../../../grading/gradebooks/moodleWorksheet';
+import type { ManualEntry } from '../../../../grading/gradebooks/manualEntries';
+import { findGradeColumns, listManualEntries } from '../../../../grading/gradebooks/manualEntries';
 import { BYTE_ORDER_MARK } from '../../../../lib/csvWriter';
 import { truncateWithEllipsis } from '../../../../scenario/validation/validationProblems';
 import { Button } from '../../../components/Button';
@@ -34,13 +34,13 @@ function GradebookDownload({
 }: {
   readonly grades: ClassGrades;
   readonly gradebook: Gradebook;
-  /** How many rows of the worksheet stay as they are in Moodle. */
-  readonly kept: number;
+  /** The rows that stay as they are in the LMS. */
+  readonly kept: readonly ManualEntry[];
 }): ReactNode {
   const { t } = useTranslation();
   const included = new Set(listGradebookStudents(grades, gradebook));
   const isWorksheet = gradebook === 'moodle-worksheet';
-  const count = included.size - (isWorksheet ? kept : 0);
+  const count = included.size - kept.filter(({ student }) => included.has(student)).length;
   const unmatched = grades.students.filter((one) => one.total !== null && !included.has(one));
   const names = truncateWithEllipsis(
     unmatched.map((one) => getStudentLabel(t, one)).join(', '),
@@ -48,7 +48,7 @@ function GradebookDownload({
   );
   const problem = isWorksheet
     ? findWorksheetProblem(grades)
-    : count === 0
+    : included.size === 0
       ? t('grading.needsRoster')
       : null;
   const max = isWorksheet ? findExportedColumns(grades)?.maxGrade : grades.maxTotal;
@@ -60,7 +60,7 @@ function GradebookDownload({
         save={() =>
           downloadText(
             `${toFileName(grades.lesson)}-${gradebook}.csv`,
-            formatGradesCsvFile(grades, gradebook, { replaces: kept === 0 }),
+            formatGradesCsvFile(grades, gradebook, { replaces: kept.length === 0 }),
             'text/csv',
           )
         }
@@ -68,6 +68,10 @@ function GradebookDownload({
       <p className="note">
         {problem ?? t('grading.contains', { count, max: max ?? t('grading.defaultWorksheet') })}{' '}
         {problem === null && isWorksheet && max !== undefined && `${t('grading.secondUpload')} `}
+        {problem === null &&
+          !isWorksheet &&
+          findGradeColumns(grades) === null &&
+          `${t('grading.noColumn')} `}
         {problem === null && unmatched.length > 0 && (
           <b>{t('grading.leftOut', { count: unmatched.length, names })}</b>
         )}
@@ -82,24 +86,27 @@ function ManualEntries({
   replaces,
   onChange,
 }: {
-  readonly entries: readonly MoodleEntry[];
+  readonly entries: readonly ManualEntry[];
   readonly maxTotal: number;
   readonly replaces: boolean;
   readonly onChange: (replaces: boolean) => void;
 }): ReactNode {
   const { t } = useTranslation();
+  const lms = entries[0]?.lms;
   const title = t(replaces ? 'grading.manual.replaced' : 'grading.manual.kept', {
     count: entries.length,
+    lms,
   });
   return (
-    <section className="callout stack stack--tight" aria-label={t('grading.manual.title')}>
+    <section className="callout stack stack--tight" aria-label={t('grading.manual.title', { lms })}>
       <p role="status">{title}</p>
-      <ul className="grading__manual" tabIndex={0} aria-label={t('grading.manual.title')}>
+      <ul className="grading__manual" tabIndex={0} aria-label={t('grading.manual.title', { lms })}>
         {entries.map(({ student, grade, comment }, at) => (
           <li key={at}>
             <b dir="auto">{getStudentLabel(t, student)}</b>
             {t('grading.manual.row', {
               grade: grade || t('grading.manual.noGrade'),
+              lms,
               total: student.total,
               maxTotal,
             })}{' '}
@@ -139,7 +146,7 @@ export function GradeDownloads({ grades, details, hasMarks }: Props): ReactNode 
   const hasGrades = hasMarks && grades.students.some(({ total }) => total !== null);
   const manual = hasGrades ? listManualEntries(grades) : [];
   const [replaces, setReplaces] = useState(false);
-  const kept = replaces ? 0 : manual.length;
+  const kept = replaces ? [] : manual;
   return (
     <>
       {manual.length > 0 && (
