@@ -16,9 +16,13 @@ const MONTHS = [
   /^(?:d(?:e[czs]|ic)|ara)/,
 ];
 
+/** A name, an offset or both, as in `GMT+0100 (Central European Time)`. */
+const ZONE =
+  / ?(z|[ecmp]t|[a-z]{3,5}|[a-z]+\/[a-z_/]+)? ?(?:([+-])(0?\d|1[0-4])(?::?(\d\d))?)?(?: \([a-z ]+\))?/;
 /** A file name cannot have a colon, so 9:10 becomes `910`. */
-const DATE_AND_TIME =
-  /^(.*?\d{4}.*?\D)(\d\d?)(?:[:._]| ?h ?)?(\d\d)(:\d\d(?:\.\d+)?)?(?: ?([ap])\.? ?m\.?| ?(?:uhr|uur|h))? ?(z|[ecmp]t|[a-z]{3,5}|[a-z]+\/[a-z_/]+)? ?(?:([+-])(0?\d|1[0-4])(?::?(\d\d))?)?(?: \([a-z ]+\))?$/;
+const TIME =
+  /(\d\d?)(?:[:._]| ?h ?)?(\d\d)(:\d\d(?:\.\d+)?)?(?: ?([ap])\.? ?m\.?| ?(?:uhr|uur|h))?/;
+const DATE_AND_TIME = new RegExp(String.raw`^(.*?\d{4}.*?\D)${TIME.source}${ZONE.source}$`);
 /** `2026-03-09` or `2026年3月9日`. With the year last, the order of the other numbers is unknown. */
 const YEAR_FIRST = /^(\d{4})\D{1,2}(\d\d?)\D{1,2}(\d\d?)\D+$/;
 const YEAR_LAST = /^(\d\d?)[./-] ?(\d\d?)[./-] ?(\d{4})\b/;
