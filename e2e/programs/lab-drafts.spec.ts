@@ -1,4 +1,6 @@
 /** Which draft a lab reopens after a reload, Back or a link. */
+import { ConclavePage } from '../support/conclavePageObject';
+import { downloadFile } from '../support/fileTransfer';
 import { expect, FULL, test } from '../support/playwrightFixtures';
 import { ProgramEditorPage } from '../support/programEditorPageObject';
 
@@ -13,6 +15,7 @@ test(
       new ProgramEditorPage(page),
       new ProgramEditorPage(await context.newPage()),
     ];
+    await second.missOtherTabs();
     await first.openAssignment('ring');
     await first.run(createProgram('base'));
     await expect(first.panel).toContainText('The cluster is running this code.');
@@ -32,9 +35,39 @@ test(
     await expect(first.code).toContainText('polished');
     await page.reload();
     await expect(first.code).toContainText('polished');
+    await second.page.reload();
+    await expect(second.code).toContainText('forked');
     await second.page.close();
   },
 );
+
+test("an idle tab shows and downloads another tab's code", FULL, async ({ page, context }) => {
+  const [first, second] = [
+    new ProgramEditorPage(page),
+    new ProgramEditorPage(await context.newPage()),
+  ];
+  await first.openAssignment('bully');
+  await first.replaceCode(createProgram('sketch'));
+  await second.page.goto('./#assignment=bully');
+  await expect(second.code).toContainText('sketch');
+  await second.replaceCode(createProgram('better'));
+  await first.expectSource(createProgram('better'));
+  await first.code.press('ControlOrMeta+z');
+  await first.expectSource(createProgram('better'));
+
+  const conclave = new ConclavePage(page);
+  await conclave.goToPage('Learn');
+  await second.replaceCode(createProgram('best'));
+  await second.page.close();
+  await conclave.goToPage('Code');
+  await first.expectSource(createProgram('best'));
+  await first.code.press('ControlOrMeta+z');
+  await first.fileMenu.click();
+  const { text } = await downloadFile(page.getByRole('menuitem', { name: /^Download/ }));
+  expect(text).toBe(createProgram('best'));
+  await first.replaceCode(createProgram('final'));
+  await expect(first.fileMenu).toHaveText('bully.js');
+});
 
 test(
   'Back, a link and a new tab open the solution, and not a starter or an example',

@@ -198,6 +198,7 @@ test('a draft survives an example, a link and another tab', FULL, async ({ page,
     new ProgramEditorPage(page),
     new ProgramEditorPage(await context.newPage()),
   ];
+  await second.missOtherTabs();
   for (const editor of [first, second]) {
     await new ConclavePage(editor.page).open();
     await editor.open();

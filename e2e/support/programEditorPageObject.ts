@@ -166,6 +166,14 @@ export class ProgramEditorPage {
     await this.code.press('ControlOrMeta+Enter');
   }
 
+  /** Keeps the tab from hearing of other tabs' changes, as if it were suspended. Call before the page loads. */
+  async missOtherTabs(): Promise<void> {
+    await this.page.addInitScript(() => {
+      for (const type of ['storage', 'visibilitychange'])
+        window.addEventListener(type, (event) => event.stopImmediatePropagation());
+    });
+  }
+
   async expectSource(source: string): Promise<void> {
     await expect(this.code.locator('.cm-line')).toHaveText(source.split('\n'));
   }

@@ -96,8 +96,9 @@ export function planRestore(
     };
     const { value, copy } = combine(choose)!;
     if (value !== own) writes.set(key, value);
-    // The key depends on the content, so restoring twice makes one copy.
-    const copyKey = `${key}-${hashText(offered).toString(36)}`;
+    // The key depends on the version that is copied, so restoring twice makes one copy.
+    const copied = own === undefined || value === own ? offered : own;
+    const copyKey = `${key}-${hashText(copied).toString(36)}`;
     if (copy === undefined || stored.has(copyKey)) continue;
     copies.set(copyKey, copy);
     if (choices.get(copyKey) !== 'own') writes.set(copyKey, copy);

@@ -1,7 +1,11 @@
 /** Tests which draft a lab reopens. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { findStarter } from '../../../assignments/assignmentLanguages';
+import { hashText } from '../../../lib/rollingHash';
 import { planRestore } from '../backup/planRestore';
+import { readLocalItems } from '../backup/storedItems';
+import { PREFIX } from '../../lib/browserStorage';
+import type { Draft } from '../../state/programs/storedPrograms';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import type { App } from '../../state/context/appContext';
 import {
@@ -14,6 +18,7 @@ import {
 import {
   draftStore,
   editSource,
+  followStoredDrafts,
   listDrafts,
   openExample,
   selectDraft,
@@ -120,23 +125,73 @@ it("an edited example can become a lab's draft only once it is renamed", () => {
   expect(canAdoptCode()).toBe(true);
 });
 
-it("a backup's other code gets its own name, and opens only if the student has none", () => {
-  const own = getDraft();
-  const key = `program.${own.id}`;
-  const restore = (source: string): void => {
-    const { writes } = planRestore(
-      new Map([[key, JSON.stringify(own)]]),
-      new Map([[key, JSON.stringify({ ...own, source, editedAt: 1e12 })]]),
-    );
-    for (const [name, text] of writes) browser.local.setItem(`conclave.${name}`, text);
-  };
-  restore(MINE);
-  restore('export default { /* restored */ };');
-  expect(listDrafts().map(({ name }) => name)).toEqual(['bully.js', 'bully-backup.js']);
+/** Restores a backup that has a version of the open draft, and returns the number of writes. */
+function restore(version: Draft): number {
+  const { writes } = planRestore(
+    new Map(Object.entries(browser.local).map(([key, text]) => [key.replace(PREFIX, ''), text])),
+    new Map([[`program.${version.id}`, JSON.stringify(version)]]),
+  );
+  for (const [key, text] of writes) {
+    browser.local.setItem(PREFIX + key, text);
+    window.dispatchEvent(Object.assign(new Event('storage'), { key: PREFIX + key }));
+  }
+  return writes.size;
+}
+
+const RESTORED = 'export default { /* restored */ };';
+const listFiles = (): readonly string[][] => listDrafts().map(({ name, source }) => [name, source]);
+
+it("a backup's earlier code gets its own name, and opens only if the student has none", () => {
+  const earlier = { ...getDraft(), source: RESTORED, editedAt: 1 };
+  expect(restore({ ...earlier, source: MINE })).toBe(0);
+  restore(earlier);
+  expect(restore(earlier)).toBe(0);
+  expect(listFiles()).toEqual([
+    ['bully.js', MINE],
+    ['bully-backup.js', RESTORED],
+  ]);
   browser.openTab();
   expect(leaveAndReturn()).toBe(MINE);
   editSource('');
-  expect(leaveAndReturn()).toContain('restored');
+  expect(leaveAndReturn()).toBe(RESTORED);
+});
+
+it("a backup's later code becomes the draft, and this browser's a copy", () => {
+  followStoredDrafts();
+  const own = getDraft();
+  const later = { ...own, source: RESTORED, editedAt: 1e12 };
+  restore(later);
+  expect(getDraft()).toMatchObject({ id: own.id, source: RESTORED });
+  expect(restore(later)).toBe(0);
+  expect(listFiles()).toEqual([
+    ['bully.js', RESTORED],
+    ['bully-before-restore.js', MINE],
+  ]);
+  browser.openTab();
+  expect(leaveAndReturn()).toBe(RESTORED);
+
+  editSource(`${RESTORED} // Continued`);
+  restore(later);
+  expect(leaveAndReturn(), "the other computer's clock is ahead").toContain('Continued');
+});
+
+it('a later backup that version 0.6 has restored as a copy does not erase any code', () => {
+  const later = { ...getDraft(), source: RESTORED, editedAt: 1e12 };
+  const text = JSON.stringify(later);
+  browser.local.setItem(`${PREFIX}program.${later.id}-${hashText(text).toString(36)}`, text);
+  restore(later);
+  expect(listFiles()).toContainEqual(['bully-before-restore.js', MINE]);
+});
+
+it("a backup has both another tab's code and the later code that storage refused", () => {
+  const base = getDraft();
+  browser.local.capacity = 0;
+  editSource('// Refused');
+  browser.local.capacity = Infinity;
+  const theirs = { ...base, source: '// Theirs' };
+  browser.local.setItem(`${PREFIX}program.${base.id}`, JSON.stringify(theirs));
+  const texts = [...readLocalItems().values()].join('\n');
+  for (const source of ['// Refused', '// Theirs']) expect(texts).toContain(source);
 });
 
 it('a file keeps its draft when it is renamed or revised, and a namesake gets its own', () => {

@@ -1,5 +1,6 @@
 /** The stored drafts of programs. Each draft has its own key, so tabs that edit different drafts never conflict. */
 import type { TestResult } from '../../../assignments/types';
+import type { Combined } from '../../lib/backupRule';
 import { createStoredFamily } from '../../lib/storedStore';
 
 export interface Draft {
@@ -21,7 +22,7 @@ export interface Draft {
   readonly editedAt: number;
   /** Set if storage refused this version: the source from which it was made. */
   readonly baseSource?: string | undefined;
-  /** True for a backup's version of another draft, until it is edited. */
+  /** True for the earlier version of a draft that a restore has kept, until it is edited. */
   readonly isBackupCopy?: true | undefined;
 }
 
@@ -36,13 +37,21 @@ function parseDraft(stored: unknown): StoredDraft {
   return { ...draft, name, source, editedAt: Number(editedAt) || 0 };
 }
 
-const copyFromBackup = (draft: StoredDraft): StoredDraft => ({
+const copyDraft = (draft: StoredDraft, suffix: string): StoredDraft => ({
   ...draft,
-  name: draft.name.replace(/(\.\w+)?$/, '-backup$1'),
+  name: draft.name.replace(/(\.\w+)?$/, `-${suffix}$1`),
   ranSource: undefined,
   baseSource: undefined,
   isBackupCopy: true,
 });
+
+/** The later edit is the draft, and the earlier one a copy. */
+function combineDrafts(own: StoredDraft, offered: StoredDraft): Combined<StoredDraft> {
+  if (own.source === offered.source) return { value: own };
+  return offered.editedAt > own.editedAt
+    ? { value: { ...offered, baseSource: undefined }, copy: copyDraft(own, 'before-restore') }
+    : { value: own, copy: copyDraft(offered, 'backup') };
+}
 
 export const storedPrograms = createStoredFamily<StoredDraft | null>({
   key: 'program.',
@@ -52,9 +61,6 @@ export const storedPrograms = createStoredFamily<StoredDraft | null>({
   backup: {
     kind: 'programs',
     name: (draft) => draft!.name,
-    combine: (own, offered) => ({
-      value: own,
-      ...(own!.source !== offered!.source && { copy: copyFromBackup(offered!) }),
-    }),
+    combine: (own, offered) => combineDrafts(own!, offered!),
   },
 });

@@ -24,6 +24,7 @@ import { buildProgramScenario } from './buildProgramScenario';
 import { showPane } from './codeLayoutStore';
 import {
   draftStore,
+  followStoredDrafts,
   getDraftLanguage,
   listDrafts,
   openedDraftsStore,
@@ -52,6 +53,9 @@ let followedProgram: string | undefined;
 const followedStore = createStoredStore({ ...PLAIN_TEXT, key: 'followedProgram', lifetime: 'tab' });
 /** Numbers the calls of `runDraft`. Only the latest one reports its progress and its error. */
 let latestStart = 0;
+
+// The draft can be run from the Share dialog too, while the Code page is closed.
+followStoredDrafts();
 
 interface RunDraftOptions {
   /** Replaces the open scenario. */

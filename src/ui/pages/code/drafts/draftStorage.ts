@@ -8,12 +8,12 @@ export type DraftChange = Partial<
   Pick<Draft, 'name' | 'source' | 'ranSource' | 'assignment' | 'tested'>
 >;
 
-function readDraft(id: string, how: 'read' | 'readShared'): Draft | null {
+export function readDraft(id: string, how: 'read' | 'readShared'): Draft | null {
   const stored = storedPrograms.at(id)[how]();
   return stored && { ...stored, id };
 }
 
-/** Includes this tab's unsaved drafts. Most recently edited first, and a backup's copies last. */
+/** Includes this tab's unsaved drafts. Most recently edited first, and the copies that a restore made last. */
 export const listDrafts = (): readonly Draft[] =>
   storedPrograms
     .ids()
@@ -39,12 +39,14 @@ export function writeDraft(draft: Draft, change: DraftChange, isOnlyCopy: boolea
   const { baseSource, ...own } = draft;
   // Running or testing an old draft does not make it the latest.
   const isEdit = change.source !== undefined || change.assignment !== undefined;
+  // A restore compares these times, and the draft may come from a computer whose clock is ahead.
+  const editedAt = Math.max(Date.now(), draft.editedAt + 1);
   const next = {
     ...own,
     // Another tab may have renamed or run the draft.
     ...(baseSource === undefined && stored),
     ...change,
-    ...(isEdit && { editedAt: Date.now(), isBackupCopy: undefined }),
+    ...(isEdit && { editedAt, isBackupCopy: undefined }),
   };
   if (store.save(next, isOnlyCopy)) return next;
   const unsaved = { ...next, baseSource: stored?.source ?? '' };

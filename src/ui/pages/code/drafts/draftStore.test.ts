@@ -8,6 +8,7 @@ import {
   deleteDraft,
   draftStore,
   editSource,
+  followStoredDrafts,
   listDrafts,
   openSource,
   selectDraft,
@@ -52,6 +53,47 @@ describe('with the same draft in two tabs', () => {
     updateDraft({ source: 'mine' });
     expect(listFiles()).toEqual(['a-2.js: mine', 'a.js: theirs']);
     expect(noticeStore.getState().notices).toMatchObject([{ key: 'editor.forked' }]);
+  });
+
+  describe.each(['storage', 'visibilitychange'])('after a %s event', (type) => {
+    const notify = (): void =>
+      void window.dispatchEvent(Object.assign(new Event(type), { key: 'conclave.program.a' }));
+    const withFullStorage = (action: () => void): void => {
+      browser.local.capacity = 0;
+      action();
+      browser.local.capacity = Infinity;
+    };
+    beforeEach(followStoredDrafts);
+
+    it.each([
+      ['is idle', () => undefined],
+      ['could not save a run', () => withFullStorage(() => updateDraft({ ranSource: 'base' }))],
+    ])('a tab that %s follows, and edits the same draft', (_, prepare) => {
+      prepare();
+      inOtherTab(() => updateDraft({ source: 'theirs' }));
+      notify();
+      expect(draftStore.getState()).toMatchObject({
+        draft: { id: 'a', source: 'theirs' },
+        isSaved: true,
+      });
+      editSource('theirs, and mine');
+      expect(listFiles()).toEqual(['a.js: theirs, and mine']);
+    });
+
+    it('a tab keeps the code that storage refused, and then forks', () => {
+      withFullStorage(() => editSource('unsaved'));
+      inOtherTab(() => updateDraft({ source: 'theirs' }));
+      notify();
+      expect(draftStore.getState()).toMatchObject({ draft: { source: 'unsaved' }, isSaved: false });
+      editSource('mine');
+      expect(listFiles()).toEqual(['a-2.js: mine', 'a.js: theirs']);
+    });
+
+    it('a tab keeps the code that the other tab has deleted', () => {
+      inOtherTab(deleteDraft);
+      notify();
+      expect(draftStore.getState().draft).toMatchObject({ id: 'a', source: 'base' });
+    });
   });
 
   it('keeps the name that the other tab gave it', () => {

@@ -20,6 +20,7 @@ import {
   findOtherTabsVersion,
   listDrafts,
   migrateUnsavedDrafts,
+  readDraft,
   removeDraft,
   writeDraft,
 } from './draftStorage';
@@ -84,6 +85,24 @@ export const draftStore = createStore<{ readonly draft: Draft; readonly isSaved:
 export function selectDraft(draft: Draft): void {
   openedDraftsStore.save([...new Set([draft.id, ...openedDraftsStore.read()])]);
   draftStore.setState({ draft, isSaved: !storedPrograms.at(draft.id).isHeld() });
+}
+
+/** Shows what is stored now, unless this tab has code that storage refused. */
+function rereadDraft(): void {
+  const { draft } = draftStore.getState();
+  const store = storedPrograms.at(draft.id);
+  if (draft.baseSource === draft.source && findOtherTabsVersion(draft) !== null)
+    store.discardHeld();
+  // A new object also refreshes the views of the other drafts.
+  const latest = readDraft(draft.id, 'read') ?? { ...draft };
+  draftStore.setState({ draft: latest, isSaved: !store.isHeld() });
+}
+
+/** Keeps the draft up to date with other tabs and with a restored backup. */
+export function followStoredDrafts(): void {
+  storedPrograms.watch(rereadDraft);
+  // A suspended page misses the changes.
+  window.addEventListener('visibilitychange', rereadDraft);
 }
 
 /** Saves this tab's version with a change. If another tab has changed the source, saves a copy instead. */

@@ -62,6 +62,7 @@ export function CodeEditor({ ref, marks, revealsMarks }: Props): ReactNode {
     const unsubscribe = draftStore.subscribe(({ draft }, { draft: previous }) => {
       if (draft.source === created.state.doc.toString()) return;
       savedStates.set(previous.id, created.state);
+      // Another tab's source gets a new history, so that Undo cannot save older code over it.
       created.setState(restoreOrCreateState(label));
     });
     return () => {
