@@ -24,7 +24,11 @@ import { setProgramPolicy } from './scenario/programPolicy';
 import { createSession } from './session/createSession';
 import { showStartupError } from './ui/app/startup/startupErrorScreen';
 import { bindShortcuts } from './ui/app/startup/bindShortcuts';
-import { loadSpeakerNotesPage, prefetchLazyModulesWhenIdle } from './ui/app/layout/lazyComponents';
+import {
+  loadAndResumeExperiments,
+  loadSpeakerNotesPage,
+  prefetchLazyModulesWhenIdle,
+} from './ui/app/layout/lazyComponents';
 import { addDigitFont } from './ui/app/startup/digitFont';
 import { initDefaultPanel } from './ui/app/layout/openOverviewByDefault';
 import { MainPage } from './ui/app/layout/MainPage';
@@ -32,7 +36,7 @@ import { restorePresentationIfSaved } from './ui/features/present/presentationLa
 import { isMoodleFile, isScormPackage } from './ui/lib/detectHosting';
 import { reloadOnStaleChunk } from './ui/lib/reloadOnStaleChunk';
 import { tolerateTranslation } from './ui/lib/tolerateTranslation';
-import { reopenExperimentsAfterReload } from './ui/state/stores/experimentChoiceStore';
+import { experimentChoiceStore } from './ui/state/stores/experimentChoiceStore';
 import { promptBeforeLosingWork } from './ui/lib/unsavedWork';
 import { followStoredStores } from './ui/lib/storedStore';
 import { passSpaceToPageAfterClick } from './ui/lib/spaceAfterClick';
@@ -78,7 +82,7 @@ async function boot(): Promise<void> {
   );
   if (scorm !== null) return scorm.startScormPlayer(app, root);
   await start(() => restorePresentationIfSaved(app));
-  reopenExperimentsAfterReload();
+  if (experimentChoiceStore.read().isOpen !== undefined) loadAndResumeExperiments(app);
   bindShortcuts(app);
   bindFileDropAndPaste(app);
   warnOnInputTruncation();

@@ -116,6 +116,39 @@ test('a reload brings back the chart of each kind of experiment', FULL, async ({
   await expect(batch.dialog, 'a closed dialog stays closed').toHaveCount(0);
 });
 
+for (const [run, link] of [
+  ['with a manual fault', ''],
+  ['of an exercise', '#scenario=ring/tanenbaum'],
+])
+  test(`a run ${run} keeps the way back to all runs after a reload`, FULL, async ({ page }) => {
+    const conclave = new ConclavePage(page);
+    const batch = new BatchRunDialog(conclave);
+    const chart = batch.dialog.getByRole('slider');
+    const changed = 'The open scenario has changed';
+    await conclave.open(link);
+    if (link === '') await page.keyboard.press('c');
+    await batch.open();
+    await chooseOption(batch.runs, '100');
+    await batch.run.click();
+    await expect(chart).toHaveAttribute('aria-valuemax', '100');
+    await chart.press('Home');
+    await chart.press('Enter');
+    await expect(batch.backToAllRuns).toBeVisible();
+    await page.reload();
+    await batch.backToAllRuns.click();
+    await expect(chart).toHaveAttribute('aria-valuemax', '100');
+    await expect(batch.dialog).not.toContainText(changed);
+
+    await conclave.closeDialog();
+    await page.goto('./#scenario=raft/split-vote');
+    await expect(conclave.title).toContainText(/split vote/i);
+    await page.reload();
+    await expect(conclave.title).toContainText(/split vote/i);
+    await batch.open();
+    await expect(batch.dialog).toContainText(changed);
+    await expect(batch.backToAllRuns).toHaveCount(0);
+  });
+
 test('split brain that never ends is shown as such', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const batch = new BatchRunDialog(conclave);

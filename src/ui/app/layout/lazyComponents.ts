@@ -3,6 +3,7 @@
  * retried on the next use and does not affect the run.
  * The first load is limited by `npm run size`.
  */
+import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { loadLinkCodec } from '../../state/persistence/openRuns';
 import { loadLessonEditor } from '../../features/lesson-editor/panel/lazyLessonEditorLauncher';
@@ -110,4 +111,11 @@ export function prefetchLazyModulesWhenIdle(app: App): void {
     else setTimeout(startPrefetch, 2000);
   };
   setTimeout(waitForIdle, 1500);
+}
+
+export function loadAndResumeExperiments(app: App): void {
+  loaders
+    .dialogs()
+    .then(({ dialogLoaders }) => dialogLoaders.otherDialogs())
+    .then(({ resumeExperiments }) => resumeExperiments(app), notifyLoadFailed);
 }

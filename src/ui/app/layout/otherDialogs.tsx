@@ -8,6 +8,7 @@ import { FullLegendDialog } from '../../features/legend/FullLegendDialog';
 export { NetworkLinkSettingsDialog } from '../../features/actions/NetworkLinkSettingsDialog';
 export { CompareDialog } from '../../features/compare/CompareDialog';
 export { ExperimentsDialog } from '../../features/experiments/ExperimentsDialog';
+export { resumeExperiments } from '../../features/experiments/openedRun';
 export { GlossaryDialog } from '../../features/glossary/GlossaryDialog';
 export { ScenarioDescription } from '../../features/inspector/overview/ScenarioDescription';
 export { ShortcutsDialog } from '../../features/help/ShortcutsDialog';

@@ -9,7 +9,6 @@ import { buildScenarioForResultRow } from '../../../experiments/clusterCompariso
 import { formatSweepValues } from '../../../experiments/sweepSuggestions';
 import { BYTE_ORDER_MARK } from '../../../lib/csvWriter';
 import { hasIntervention } from '../../../measure/metrics';
-import { showNotice } from '../../state/stores/noticeStore';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { RUN_LIMIT_TEXT } from '../../../session/runEndReasonAndTime';
 import { getResultOpenCause } from '../../state/actions/branchActions';
@@ -43,6 +42,7 @@ import { updateExperimentForm } from './experimentFormStore';
 import { PropertyResults } from './PropertyResults';
 import { listPercentileHeaders, PercentileCells } from './PercentileColumns';
 import { serializeScenarios } from './latestExperiment';
+import { isRunOfExperiment, recordOpenedRun } from './openedRun';
 import { useClusters } from './useClusters';
 import { useMetricNameFormatter } from './useMetricFormatters';
 import type { TimeFormatter } from '../../../i18n/timeFormatter';
@@ -59,8 +59,7 @@ async function openRun(app: App, { report }: ExperimentResultGroup, row: Cluster
   const opened = await app.runAccess.openAtPosition(run, { event: 0, us: 0 }, 'push', [], cause);
   if (opened === null) return;
   opened.controls.seekUs(Math.round((row.startMs ?? row.shiftMs) * 1000));
-  const way = { key: 'batch.back', go: () => pageStore.setState({ dialog: 'batch' }) };
-  showNotice({ key: 'notice.batchRun', values: { seed: row.seed }, tone: 'info', way });
+  recordOpenedRun(opened, row.seed);
 }
 
 /** Opens the scenario for which a curve was published, and sweeps it over the curve's values. */
@@ -112,6 +111,8 @@ function EarlierResultsNote(): ReactNode {
   const { t } = useTranslation();
   const measured = useStore(experimentStore, (state) => state.clusters);
   const open = useClusters();
+  const app = useApp();
+  if (open.length === 1 && isRunOfExperiment(app)) return null;
   if (measured.length === 0 || serializeScenarios(measured) === serializeScenarios(open))
     return null;
   return (

@@ -12,6 +12,8 @@ interface StoredExperiment extends Omit<ExperimentRequest, 'clusters'> {
   readonly clusters: readonly StoredCluster[];
   /** Set while a comparison shows the results in place of its own: the time of its playhead. */
   readonly shownAtUs?: number | undefined;
+  /** The run that was last opened from the results, with a hash of its scenario. */
+  readonly openedRun?: { readonly seed: string; readonly hash: number };
 }
 
 /** The scenarios are validated when the experiment is planned. */

@@ -1,5 +1,4 @@
 /** What the Experiments dialog shows. Other features can ask for a chart without loading its code. */
-import { getNavigationType } from '../../lib/navigationType';
 import { createStoredStore } from '../../lib/storedStore';
 import { pageStore } from './globalUiStore';
 
@@ -11,6 +10,7 @@ interface ExperimentChoice {
   readonly metric?: string;
   /** True from a request until the dialog has started the runs. */
   readonly isRequested?: boolean;
+  /** Undefined until the dialog has been open in this tab. */
   readonly isOpen?: boolean;
 }
 
@@ -33,12 +33,4 @@ export function chooseExperiment(change: Partial<ExperimentChoice>): void {
 export function openExperiments(choice: Partial<ExperimentChoice>): void {
   chooseExperiment(choice);
   pageStore.setState({ dialog: 'batch' });
-}
-
-/** Call once the page's URL has opened. */
-export function reopenExperimentsAfterReload(): void {
-  if (!experimentChoiceStore.read().isOpen) return;
-  chooseExperiment({ isOpen: false });
-  if (getNavigationType() === 'reload' && pageStore.getState().loadError === null)
-    openExperiments({});
 }
