@@ -33,7 +33,7 @@ import {
 } from '../../state/catalog/achievements';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { markAsLatest } from '../../state/stores/latestActivity';
-import { saveLessonProgress } from '../../state/stores/lessonProgress';
+import { saveLessonProgress } from '../../state/stores/saveLessonProgress';
 import { getLessonStore } from '../../state/stores/lessonStore';
 import { practiceStore } from '../../state/stores/practiceStore';
 import { isPresenting } from '../../state/stores/presentationStore';

@@ -2,12 +2,8 @@
 import { afterAll, beforeEach, expect, it } from 'vitest';
 import { installFakeBrowser } from '../../lib/testing/fakeBrowser';
 import type { LessonProgress } from './lessonProgress';
-import {
-  findUnfinishedLesson,
-  lessonProgressStore,
-  parseLessonProgress,
-  saveLessonProgress,
-} from './lessonProgress';
+import { findUnfinishedLesson, lessonProgressStore, parseLessonProgress } from './lessonProgress';
+import { saveLessonProgress } from './saveLessonProgress';
 
 const browser = installFakeBrowser();
 const before = lessonProgressStore.getState();

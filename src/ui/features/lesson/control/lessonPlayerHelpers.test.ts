@@ -8,11 +8,11 @@ import { buildLessonSceneScenario } from './sceneRun';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { getSectionTitleAt } from './lessonSections';
 import {
-  saveLessonProgress,
   lessonProgressStore,
   parseLessonProgress,
   findUnfinishedLesson,
 } from '../../../state/stores/lessonProgress';
+import { saveLessonProgress } from '../../../state/stores/saveLessonProgress';
 import { splitBoldText } from '../../../../lessons/splitBoldText';
 import { createLessonGuide } from './lessonGuide';
 import { runGuide } from '../../../state/guides/runGuide';

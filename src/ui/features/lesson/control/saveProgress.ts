@@ -7,7 +7,8 @@ import {
   recordAchievements,
 } from '../../../state/catalog/achievements';
 import { markAsLatest } from '../../../state/stores/latestActivity';
-import { isBuiltInLesson, saveLessonProgress } from '../../../state/stores/lessonProgress';
+import { isBuiltInLesson } from '../../../state/stores/lessonProgress';
+import { saveLessonProgress } from '../../../state/stores/saveLessonProgress';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 
 export type OpenedLesson = Pick<ActiveLesson, 'loaded' | 'instance' | 'id' | 'tried' | 'responses'>;
