@@ -3,7 +3,7 @@
  * frames), which callers see as empty or full storage.
  * Features use `storedStore.ts` instead. Check `hasTemporaryStorage()` before a text says that work is saved.
  */
-import { isScormPackage } from './detectHosting';
+import { isEmbed, isScormPackage } from './detectHosting';
 import { getNavigationType } from './navigationType';
 
 /** The user's work, which a backup includes. */
@@ -88,8 +88,8 @@ class MemoryStorage {
 export const localWriteListeners = new Set<(key: StorageKey) => void>();
 
 function accessStorage<Key extends string>(area: 'localStorage' | 'sessionStorage') {
-  // Students of one LMS may share a browser, so a package keeps these items in memory.
-  const memory = isScormPackage ? new MemoryStorage() : null;
+  // Students of one LMS may share a browser, so a package keeps these items in memory. An embed stores nothing.
+  const memory = isScormPackage || isEmbed ? new MemoryStorage() : null;
   const notify = (key: string): void => {
     if (area === 'localStorage')
       for (const listener of localWriteListeners) listener(key as StorageKey);

@@ -14,6 +14,10 @@ export const isLocalhost = (): boolean =>
 export const isScormPackage: boolean =
   globalThis.document?.documentElement?.dataset?.['scorm'] !== undefined;
 
+/** True in `embed.html`, which shows one run on another site. */
+export const isEmbed: boolean =
+  globalThis.document?.documentElement?.dataset?.['embed'] !== undefined;
+
 /** True if the site or the single file was uploaded to Moodle, whose origin it then shares. */
 export const isMoodleFile = (): boolean => window.location.pathname.includes('/pluginfile.php');
 
