@@ -10,7 +10,7 @@ import { ClusterStage } from '../../features/stage/Stage';
 import { LazyTextAlternative } from '../../features/stage/LazyTextAlternative';
 import { LeaderBar } from '../../features/leader-bar/LeaderBar';
 import { Caption } from '../../features/caption/Caption';
-import { useCaption } from '../../features/caption/useCaption';
+import { useMainCaption } from '../../features/caption/useCaption';
 import { FaultButtons } from '../../features/actions/FaultButtons';
 import { SendWriteButton } from '../../features/actions/SendWriteButton';
 import { CrashPage } from './CrashPage';
@@ -319,7 +319,7 @@ function Cluster({ hasBanner }: { readonly hasBanner: boolean }): ReactNode {
 }
 
 function CaptionAndActions(): ReactNode {
-  const caption = useCaption();
+  const caption = useMainCaption();
   const isLimited = useGuide(({ seenBy, isPuzzle }) => seenBy ?? isPuzzle);
   // A lesson has the fault buttons in its task. In one node's view, they would tell what is down.
   if (useLessonLayout() === 'focused' || isLimited) return <Caption content={caption} />;

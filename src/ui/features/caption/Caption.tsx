@@ -42,31 +42,33 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
   const reservesComments = !useGuide(({ hasPanel }) => hasPanel) && speaker === undefined;
   return (
     <div className="caption" tabIndex={-1} data-terms>
-      <p
-        dir="auto"
-        className="caption__text"
-        data-caption
-        {...getLengthAttributes(text)}
-        data-written={content.isWritten}
-      >
-        {when !== '' && (
-          <span className="caption__when mono" data-now={!playing && when === now}>
-            <bdi translate="no">{when}</bdi>
-          </span>
-        )}
-        {truthNote && <span className="truth-note">{truthNote}</span>}
-        {title && <b className="caption__title">{title} </b>}
-        {/* The key remounts the text, so that browsers do not report a new sentence as a layout shift. */}
-        <GlossaryText key={text} text={text} hasBoldNodes />
-        {prompt !== undefined && <b className="caption__prompt"> {prompt}</b>}
-        {waitMs > 0 && (
-          <span
-            key={`wait ${text}`}
-            className="caption__wait"
-            style={{ animationDuration: `${waitMs}ms` }}
-          />
-        )}
-      </p>
+      {content.display ?? (
+        <p
+          dir="auto"
+          className="caption__text"
+          data-caption
+          {...getLengthAttributes(text)}
+          data-written={content.isWritten}
+        >
+          {when !== '' && (
+            <span className="caption__when mono" data-now={!playing && when === now}>
+              <bdi translate="no">{when}</bdi>
+            </span>
+          )}
+          {truthNote && <span className="truth-note">{truthNote}</span>}
+          {title && <b className="caption__title">{title} </b>}
+          {/* The key remounts the text, so that browsers do not report a new sentence as a layout shift. */}
+          <GlossaryText key={text} text={text} hasBoldNodes />
+          {prompt !== undefined && <b className="caption__prompt"> {prompt}</b>}
+          {waitMs > 0 && (
+            <span
+              key={`wait ${text}`}
+              className="caption__wait"
+              style={{ animationDuration: `${waitMs}ms` }}
+            />
+          )}
+        </p>
+      )}
       {reservesComments &&
         session.scenario.comments?.map(({ say, title: heading }, at) => (
           <div

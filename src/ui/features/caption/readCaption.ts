@@ -1,5 +1,6 @@
 /** Decides what the caption says now. */
 import i18next from 'i18next';
+import type { ReactNode } from 'react';
 import { getTimeFormatter } from '../../../i18n/timeFormatter';
 import type { TranslatablePhrase } from '../../../engine/protocol';
 import {
@@ -30,6 +31,8 @@ const MAX_CHARS = 176;
 
 export interface CaptionContent extends GuidedCaption {
   readonly when: string;
+  /** Is shown in place of the caption's paragraph. Screen readers are still told `text`. */
+  readonly display?: ReactNode;
   /** Precedes a text that tells more than the node knows whose view is shown. */
   readonly truthNote?: string;
   readonly end: StuckClusterDiagnosis | null;

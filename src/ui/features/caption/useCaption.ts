@@ -6,6 +6,7 @@ import { useApp, useSessionTick, useGuide } from '../../state/context/appContext
 import { useSeenBy } from '../../state/context/seenBy';
 import { setCaptionNodes } from '../../state/stores/runViewSettingsStore';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
+import { captionSourceStore } from './captionSources';
 import { getLateCaptions, loadLateCaptions, needsLateCaption } from './lateCaptionLoader';
 import type { CaptionContent } from './readCaption';
 import { readCaption } from './readCaption';
@@ -29,6 +30,15 @@ export function useCaption(maxChars?: number): CaptionContent {
     if (isWaiting) loadLateCaptions().then(update, notifyLoadFailed);
   }, [isWaiting]);
   return readCaption(app, maxChars);
+}
+
+/** The caption below a page's only cluster, which other features may replace. */
+export function useMainCaption(): CaptionContent {
+  const app = useApp();
+  const caption = useCaption();
+  const { why, whatIf } = useStore(captionSourceStore);
+  const other = why?.(app) ?? whatIf?.(app);
+  return other ? { ...other, when: '', end: caption.end, aloud: true } : caption;
 }
 
 /** Shows the label of every node that the caption or a lesson's step mentions. The first is its subject. */
