@@ -39,6 +39,7 @@ import { openLessonInstance } from '../../features/lesson/control/openLessonInst
 import { buildPresenterNotes } from '../../features/present/buildPresenterNotes';
 import { withProgramsAllowed } from '../../../programs/testing/withProgramsAllowed';
 import { applyProgramPolicy } from '../../../scenario/programPolicy';
+import { openRunInBranch } from '../../state/actions/branchActions';
 import { replaceRun } from '../../state/actions/replaceRun';
 import { loadProperties } from '../../../properties/registry';
 import { closeProgramEditor, openProgramEditor } from '../../state/actions/editorActions';
@@ -89,6 +90,19 @@ describe.each<[string, string, () => Promise<Tab>]>([
       await (way === null ? tab.goBack() : press(tab, way));
       expect(describeShown(tab), String(way)).toEqual(before);
     }
+  });
+
+  it('shows one other run after another, and keeps the way back', async () => {
+    const tab = await open();
+    const before = describeShown(tab);
+    const { algorithm } = tab.app.session;
+    for (const nodes of [3, 7]) {
+      const scenario = { v: 2, algorithm: algorithm.id, nodes } as const;
+      openRunInBranch(tab.app, { scenario, algorithm });
+      await settle();
+      expect(listSessions(tab).map((run) => run.world.candidates.length)).toEqual([nodes]);
+    }
+    expect(describeShown(await press(tab, 'leaveBranch'))).toEqual(before);
   });
 
   it('comes back with Redo and with the Back button of the browser', async () => {
