@@ -10,6 +10,7 @@ import { AlgorithmPicker, NodeCountPicker } from '../../features/settings/RunSet
 import { StoryLink } from '../../features/syllabus/StoryLink';
 import { isScormPackage } from '../../lib/detectHosting';
 import { useApp } from '../../state/context/appContext';
+import { useCanExplore } from '../../state/context/canExplore';
 import { useLessonLayout } from '../../state/context/lessonLayout';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { getLessonStore } from '../../state/stores/lessonStore';
@@ -17,6 +18,7 @@ import { getLessonStore } from '../../state/stores/lessonStore';
 export function RunToolbar(): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
+  const canExplore = useCanExplore();
   const renderButton = (
     action: 'scenarios' | 'setup' | 'whatIf' | 'slides' | 'present',
   ): ReactNode => (
@@ -48,7 +50,7 @@ export function RunToolbar(): ReactNode {
       <BackToLessonButton />
       <div className="title-row__wide">
         <div className="title-row__tools">
-          {renderButton('whatIf')}
+          {canExplore && renderButton('whatIf')}
           <MenuButton menu="analyze" label={t('title.analyze')}>
             {t('title.analyze')}
             <ChevronDown size={16} aria-hidden />

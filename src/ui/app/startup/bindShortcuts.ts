@@ -1,7 +1,7 @@
 /** Binds the app's global keyboard shortcuts. */
 import { matchKeybindingPress, parseKeybinding } from 'tinykeys';
 import { pageStore } from '../../state/stores/globalUiStore';
-import { pageActionList } from '../../state/actions/pageActions';
+import { isActionOffered, pageActionList } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
 import { getComparison, isRunHidden, getShownApp } from '../../state/context/currentMode';
 import { isSidePanelOpen } from '../../state/context/sidePanel';
@@ -38,7 +38,7 @@ export function bindShortcuts(anyApp: App, actions = pageActionList): void {
         // The error page hides the run, and says that the run has not been changed.
         const actsOnRun = action.group !== 'page' || action.id === 'undo' || action.id === 'redo';
         if (actsOnRun && pageStore.getState().loadError !== null) return;
-        const isOff = isRunHidden(app) || app.guide.getState().offersAction?.(action.id) === false;
+        const isOff = isRunHidden(app) || !isActionOffered(app, action.id);
         if (isOff && action.needsNoRun !== true) return;
         if (action.id === 'escape' && isSidePanelOpen(app))
           return pageStore.setState({ dialog: null });

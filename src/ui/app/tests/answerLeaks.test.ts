@@ -23,8 +23,11 @@ import { setPresenting } from '../../features/present/presentationGuide';
 import { toggleQuiz } from '../../features/quiz/openQuiz';
 import { StageTextAlternative } from '../../features/stage/StageTextAlternative';
 import { StepsPanel } from '../../features/steps/StepsPanel';
+import { openSceneAsBranch } from '../../state/actions/branchActions';
+import { isActionOffered } from '../../state/actions/pageActions';
 import type { App } from '../../state/context/appContext';
 import { AppContext } from '../../state/context/appContext';
+import { canExplore } from '../../state/context/canExplore';
 import { getComparison } from '../../state/context/currentMode';
 import { getLessonStore } from '../../state/stores/lessonStore';
 import { noticeStore } from '../../state/stores/noticeStore';
@@ -330,3 +333,28 @@ it.each(Object.entries(QUESTIONS))(
     expect(findLeaks(tab, answer), 'when asked again').toEqual([]);
   },
 );
+
+it.each([
+  'a lesson',
+  'a presented lesson',
+  'one node’s view',
+  'a task with a stuck cluster',
+  'homework',
+  'a quiz',
+])('%s offers no What if?, Other endings or Why?', async (name) => {
+  const tab = await QUESTIONS[name]!.open();
+  await settle();
+  expect([canExplore(tab.app), isActionOffered(tab.app, 'whatIf')]).toEqual([false, false]);
+});
+
+it('offers them once the answer has been seen, and not in a branch of the open question', async () => {
+  const tab = await LESSON.open();
+  await settle();
+  const { app } = tab;
+  openSceneAsBranch(app);
+  expect(canExplore(app.router.apps.branch)).toBe(false);
+  app.router.leaveBranch();
+  await playScene(app);
+  await settle();
+  expect(isActionOffered(app, 'whatIf')).toBe(true);
+});

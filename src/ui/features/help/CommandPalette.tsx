@@ -25,7 +25,7 @@ import { runMenuChoice } from '../../state/actions/runMenuChoice';
 import { containsPhrase, createFuzzySearch } from '../../lib/fuzzySearch';
 import { PALETTE_SEARCH_KEYWORDS } from './searchKeywords';
 import { respellPaletteDuration } from '../../state/actions/nodeActions';
-import { pageActionList, formatActionKey } from '../../state/actions/pageActions';
+import { pageActionList, formatActionKey, isActionOffered } from '../../state/actions/pageActions';
 import { buildPaletteActionEntries, parsePaletteQuery } from '../../state/actions/paletteEntries';
 import { useActionLabels } from '../actions/useActionLabels';
 import { Combobox } from '../../components/forms/Combobox';
@@ -117,12 +117,11 @@ function useMatchingCommands(query: string): readonly PaletteItem[] {
   const meant = JSON.stringify(parsePaletteQuery(query, ids));
   const find = useMemo(() => {
     // A command for a hidden run acts on Simulate.
-    const guide = (isRunHidden(app) ? app.router.apps.simulate : app).guide.getState();
+    const target = isRunHidden(app) ? app.router.apps.simulate : app;
+    const guide = target.guide.getState();
     const isWithheld = guide.withholdsRun === true;
     const page = pageActionList
-      .filter(
-        ({ id, needsNoRun }) => needsNoRun || !(isWithheld || guide.offersAction?.(id) === false),
-      )
+      .filter(({ id, needsNoRun }) => needsNoRun || (!isWithheld && isActionOffered(target, id)))
       .filter(({ id, unlisted }) => unlisted !== true && (id !== 'quizMe' || canBranch(app)))
       .filter(({ id }) => id !== 'demo' || isRunHidden(app) || canNameRun(app))
       .map((action): PaletteItem => ({

@@ -5,7 +5,7 @@ import { useTranslation } from 'react-i18next';
 import type { MenuChoicesProps, MenuItemProps } from '../../components/Menu';
 import { MenuChoices, MenuItem } from '../../components/Menu';
 import type { PageActionId } from '../../state/actions/pageActions';
-import { getActionShortcut, getPageAction } from '../../state/actions/pageActions';
+import { getActionShortcut, getPageAction, isActionOffered } from '../../state/actions/pageActions';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 
 /** Closes the open menu and then runs an action. */
@@ -32,8 +32,8 @@ export function PageActionMenuItem({ action, ...overrides }: ActionItemProps): R
   const { t } = useTranslation();
   const app = useApp();
   useSessionTick();
-  const { icon, blocked, go, needsNoRun } = getPageAction(action);
-  if (!needsNoRun && app.guide.getState().offersAction?.(action) === false) return null;
+  const { icon, blocked, go } = getPageAction(action);
+  if (!isActionOffered(app, action)) return null;
   const reason = blocked?.(app) ?? null;
   return (
     <PageMenuItem

@@ -25,6 +25,7 @@ export function createQuizGuide(quiz: Quiz, view: QuizView): GuideLayer {
     getCaption: text === null ? below.getCaption : () => ({ text }),
     countShownEvents: ({ playhead }) => playhead.event,
     hidesOutcomes: true,
+    forbidsExploring: true,
     next: quiz.advance,
     back: quiz.goBack,
     escape: closeQuiz,

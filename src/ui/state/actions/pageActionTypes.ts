@@ -20,6 +20,8 @@ export interface PageAction extends KeyBindings {
    * for actions that are always enabled.
    */
   readonly blocked?: (app: App) => string | null;
+  /** False where no button, menu or shortcut may offer the action. */
+  readonly isOffered?: (app: App) => boolean;
   /** Runs the action. `binding` is the key that was pressed, if any. */
   readonly go: (app: App, binding: string) => void;
   /**

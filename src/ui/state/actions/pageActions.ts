@@ -6,6 +6,7 @@
  */
 import type { Shortcut } from '../../lib/keyboardShortcuts';
 import { formatShortcut } from '../../lib/keyboardShortcuts';
+import type { App } from '../context/appContext';
 import { CLUSTER_PAGE_ACTIONS } from './clusterPageActions';
 import type { PageAction, PageActionTable } from './pageActionTypes';
 import { PLAYBACK_PAGE_ACTIONS } from './playbackPageActions';
@@ -27,6 +28,13 @@ export const pageActionList: readonly (PageAction & { readonly id: string })[] =
 
 export function getPageAction(id: PageActionId): PageAction {
   return PAGE_ACTIONS[id];
+}
+
+export function isActionOffered(app: App, id: string): boolean {
+  const { needsNoRun, isOffered } = (PAGE_ACTIONS as PageActionTable)[id] ?? {};
+  return (
+    needsNoRun ?? (app.guide.getState().offersAction?.(id) !== false && isOffered?.(app) !== false)
+  );
 }
 
 export function getActionShortcut(id: PageActionId): Shortcut {

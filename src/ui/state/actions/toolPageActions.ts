@@ -18,6 +18,7 @@ import {
   SlidersHorizontal,
   Undo2,
 } from 'lucide-react';
+import { canExplore } from '../context/canExplore';
 import { canNameRun } from '../context/currentMode';
 import { pageStore } from '../stores/globalUiStore';
 import { handleEscape } from './clusterShortcutHandlers';
@@ -272,10 +273,12 @@ export const TOOL_PAGE_ACTIONS = {
   },
   whatIf: {
     group: 'page',
-    words: 'What if? Switch on a deliberate bug',
+    words: 'What if? Change the algorithm, the size, a timeout or a rule',
     button: 'What if?',
-    keys: [],
-    go: createDialogOpener('whatIf'),
+    keys: ['i'],
+    isOffered: canExplore,
+    go: () =>
+      pageStore.setState(({ dialog }) => ({ dialog: dialog === 'whatIf' ? null : 'whatIf' })),
   },
   batch: {
     group: 'page',

@@ -62,6 +62,8 @@ interface Secrets<App> {
   readonly seenBy?: NodeId | undefined;
   /** With `seenBy`, true while the compared clusters may not be shown as they are. */
   readonly hidesWorlds?: boolean;
+  /** True if another run, or the reason for a node's role, could give an answer away. Read it through `canExplore`. */
+  readonly forbidsExploring?: boolean;
   readonly hidesStuckWarning: boolean;
   /** No row, caption or stop says how a chapter ended. */
   readonly hidesOutcomes: boolean;

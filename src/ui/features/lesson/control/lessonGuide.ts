@@ -38,6 +38,7 @@ export const createLessonGuide =
     const hasTask = scene?.task !== undefined;
     const isSolving = hasTask && phase !== 'seen';
     const isOpen = (hasTask || scene?.ask !== undefined) && ['opens', 'stands'].includes(phase);
+    const isUnsolved = isOpen || isSolving || isHomework(active) || isTestRunning(active);
     return {
       ...below,
       audience: 'student',
@@ -50,7 +51,8 @@ export const createLessonGuide =
       isSilent,
       withholdsRun: isRunWithheld(active) || (isHomework(active) && leadsToQuestion(active)),
       seenBy,
-      hidesWorlds: isOpen || isSolving || isHomework(active) || isTestRunning(active),
+      hidesWorlds: isUnsolved,
+      forbidsExploring: isUnsolved || seenBy !== undefined,
       worldNames: playable && listWorldNames(playable),
       // A scene is expected to end, and the warning could solve a task that is still untried.
       hidesStuckWarning:

@@ -85,6 +85,7 @@ export function createPuzzleGuide(
     afterFault: 'pause',
     hidesStuckWarning: true,
     hidesOutcomes: true,
+    forbidsExploring: true,
     figure: undefined,
   };
 }
