@@ -19,7 +19,7 @@ import { loadLateCaptions } from '../../features/caption/lateCaptionLoader';
 import { loadNextStepButtons } from '../../features/caption/NextStepPrompt';
 import { loadFigures } from '../../../render/loadFigures';
 import { loadTooltipBubble } from '../../components/Tooltips';
-import { loadGlossaryCard } from '../../features/glossary/GlossaryCardHost';
+import { loadCaptionGlossary } from '../../features/glossary/useCaptionGlossary';
 import { loadFileOpener } from '../router/bindFileDropAndPaste';
 import { loadQuiz } from '../../features/quiz/quizLauncher';
 import { loadHeldControls } from '../../features/stage/HeldEvents';
@@ -29,7 +29,8 @@ const loaders = {
   captions: loadLateCaptions,
   nextStep: loadNextStepButtons,
   tooltip: loadTooltipBubble,
-  glossaryCard: loadGlossaryCard,
+  glossary: loadCaptionGlossary,
+  glossaryCard: () => import('../../features/glossary/GlossaryCard'),
   nodeToolbar: loadNodeToolbar,
   menu: loadActionMenu,
   messageCard: loadMessageCard,

@@ -5,8 +5,8 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useApp, useGuide } from '../../state/context/appContext';
-import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
-import { GlossaryText } from '../glossary/GlossaryText';
+import { TextWithNames } from '../glossary/TextWithNames';
+import { useCaptionGlossary } from '../glossary/useCaptionGlossary';
 import { ScreenReaderAnnouncer } from '../../components/ScreenReaderAnnouncer';
 import type { CaptionContent } from './readCaption';
 import { useHighlightCaptionNodes } from './useCaption';
@@ -37,6 +37,8 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
   const { truthNote, title, text, prompt, when, aloud } = content;
   const now = useTimeFormatter().instant(getClockUs(session));
   useHighlightCaptionNodes(content);
+  const glossary = useCaptionGlossary(!playing);
+  const Sentence = glossary?.GlossaryText ?? TextWithNames;
   const waitMs = useStore(stores.player, ({ readingPause }) => readingPause?.ms ?? 0);
   // A lesson shows no comments, and a compared cluster's caption has a fixed height.
   const reservesComments = !useGuide(({ hasPanel }) => hasPanel) && speaker === undefined;
@@ -58,7 +60,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
           {truthNote && <span className="truth-note">{truthNote}</span>}
           {title && <b className="caption__title">{title} </b>}
           {/* The key remounts the text, so that browsers do not report a new sentence as a layout shift. */}
-          <GlossaryText key={text} text={text} hasBoldNodes />
+          <Sentence key={text} text={text} hasBoldNodes />
           {prompt !== undefined && <b className="caption__prompt"> {prompt}</b>}
           {waitMs > 0 && (
             <span
@@ -91,7 +93,7 @@ export function Caption({ content, speaker }: CaptionProps): ReactNode {
         playing={playing}
         run={opened}
       />
-      <GlossaryCardHost />
+      {glossary && <glossary.GlossaryCardHost />}
     </div>
   );
 }

@@ -9,8 +9,9 @@ import { closeGlossaryCard, openGlossaryCard, glossaryStore } from './glossarySt
 import { createLazyComponent } from '../../components/createLazyComponent';
 import { LazyBoundary } from '../../components/LazyBoundary';
 
-export const loadGlossaryCard = () => import('./GlossaryCard');
-const LazyGlossaryCard = createLazyComponent(async () => (await loadGlossaryCard()).GlossaryCard);
+const LazyGlossaryCard = createLazyComponent(
+  async () => (await import('./GlossaryCard')).GlossaryCard,
+);
 
 /** How long the pointer must hover over a term before its glossary card opens. */
 const OPEN_DELAY_MS = 300;
