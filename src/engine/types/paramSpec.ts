@@ -45,6 +45,8 @@ export interface ParamSpec {
    * value can change only while that node is down.
    */
   readonly perNode?: boolean;
+  /** True if What if? offers this timeout. Of several, it takes the first that is turned on. */
+  readonly isMainTimeout?: boolean;
   /** True if the Settings form lists the parameter under "Advanced". */
   readonly advanced?: boolean;
   /** Citation for the default value, such as a paper or a real system's source code. */

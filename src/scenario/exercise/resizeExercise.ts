@@ -11,7 +11,7 @@ type Nodes = Scenario['nodes'];
 /** Returns undefined for a node that no longer exists. */
 type NodeMapping = (id: NodeId) => NodeId | undefined;
 
-function listByRank(nodes: Nodes): readonly NodeId[] {
+export function listByRank(nodes: Nodes): readonly NodeId[] {
   const priorities = getCandidatePriorities(nodes);
   return getCandidateIds(nodes)
     .map((id, at) => ({ id, priority: priorities[at] ?? 0 }))

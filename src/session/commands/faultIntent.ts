@@ -34,7 +34,7 @@ function withRest(sides: readonly (readonly CommandTarget[])[], ids: readonly No
  * Returns the command target that selects this node now. A node that no role describes keeps its ID.
  * A repair is meant for the target of the fault, even if that node leads.
  */
-function getNodeRole(
+export function getNodeRole(
   { world, algorithm, scenario }: RunView,
   id: NodeId,
   isRepair: boolean,

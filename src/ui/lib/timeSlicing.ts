@@ -18,3 +18,13 @@ export async function runInTimeSlices(
     if (!isStillNeeded()) return false;
   }
 }
+
+/** Runs a generator to its end. Resolves to null if the work was canceled. */
+export async function finishInTimeSlices<T>(
+  work: Generator<void, T>,
+  isStillNeeded?: () => boolean,
+): Promise<T | null> {
+  let last: IteratorResult<void, T> | undefined;
+  const isDone = await runInTimeSlices(() => (last = work.next()).done === true, isStillNeeded);
+  return isDone ? (last!.value as T) : null;
+}

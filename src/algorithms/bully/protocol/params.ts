@@ -5,6 +5,7 @@ import { STAGGER_PINGS } from '../../shared/pingFailureDetector';
 
 export const params = {
   okWaitMs: {
+    isMainTimeout: true,
     default: 50,
     live: true,
     perNode: true,

@@ -8,6 +8,7 @@ export const MAX_CLIENTS = 20;
 
 export const params = {
   leaseMs: {
+    isMainTimeout: true,
     default: 3000,
     label: 'Master lease',
     help: 'The master lease: how long replicas promise not to elect a different master. A restarted replica waits this long before it votes.',

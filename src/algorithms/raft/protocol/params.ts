@@ -5,6 +5,7 @@ import type { DerivedParams, ParamDefinitions, ResolvedParams } from '../../../s
 
 export const params = {
   electionTimeoutMs: {
+    isMainTimeout: true,
     default: [150, 300],
     live: true,
     perNode: true,

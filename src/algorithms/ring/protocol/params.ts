@@ -38,6 +38,7 @@ const election = {
 } as const satisfies ParamDefinitions;
 
 const ackWaitMs = {
+  isMainTimeout: true,
   default: null,
   shape: 'numberOrNull',
   typical: 50,
@@ -74,6 +75,7 @@ const ping = {
     help: 'How often each follower pings the coordinator.',
   },
   pingWaitMs: {
+    isMainTimeout: true,
     ...PING_OPTIONS,
     default: 50,
     label: 'Ping timeout',

@@ -17,6 +17,7 @@ export const params = {
     source,
   },
   replyWaitMs: {
+    isMainTimeout: true,
     default: 300,
     label: 'Reply timeout',
     help: 'How long a node waits for a reply. It must be longer than a round trip.',

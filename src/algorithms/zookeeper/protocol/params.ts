@@ -11,6 +11,7 @@ const REPLICAS_MAX = 7;
 
 export const params = {
   sessionTimeoutMs: {
+    isMainTimeout: true,
     default: 600,
     label: 'Session timeout',
     help: 'How long ZooKeeper keeps a session alive without hearing from its client. The server limits this value to between 2 and 20 ticks.',

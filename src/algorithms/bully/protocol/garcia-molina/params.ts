@@ -4,6 +4,7 @@ import type { DerivedParams, ParamDefinitions } from '../../../../sdk/params';
 
 export const params = {
   okWaitMs: {
+    isMainTimeout: true,
     default: 50,
     live: true,
     perNode: true,
