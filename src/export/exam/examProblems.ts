@@ -18,6 +18,8 @@ import { findEarlierRules, widenToQuestion } from '../../lessons/sceneSteps';
 import { hasRounds } from '../../narration/rounds/rounds';
 import { findRandomSetting } from '../../scenario/findRandomSetting';
 import { findInitialLogsWarning } from '../../scenario/validation/initialLogsWarning';
+import { omitTexts } from '../../scenario/editing/scenarioKeys';
+import type { Playhead, Session } from '../../session/types';
 import { createSession } from '../../session/createSession';
 import { getClockUs } from '../../session/clockTime';
 import { formatBugLabel } from '../bugLabel';
@@ -120,6 +122,39 @@ function listWarnings(
   ].filter((warning) => warning !== false);
 }
 
+function findStart(loaded: LoadedLessonScene): Playhead | null {
+  const dryRun = startSceneDryRun(loaded);
+  while (dryRun.from === null && !dryRun.advance(EVENTS_PER_SEARCH_STEP));
+  return dryRun.from;
+}
+
+const formatRun = ({ scenario }: LoadedLessonScene): string =>
+  JSON.stringify(omitTexts(scenario, 'view'));
+
+/** Students see all figures at once, so none may show a run past the start of a question about it. */
+function findFigurePosition(
+  scenes: readonly LoadedLessonScene[],
+  own: LoadedLessonScene,
+  from: Playhead,
+): Playhead {
+  return scenes
+    .filter((one) => one !== own && one.scene.ask && !one.scene.textOnly)
+    .filter((one) => formatRun(one) === formatRun(own))
+    .flatMap((one) => findStart(one) ?? [])
+    .reduce((first, start) => (start.event < first.event ? start : first), from);
+}
+
+function describeFigure(run: Session, shown: Playhead, from: Playhead): string {
+  const { instant } = createExportTextFormatter(run);
+  const [shownAt, begins] = [shown, from].map((one) => instant(getClockUs(run, one)));
+  if (isRunStart(run, from)) return '';
+  if (shown === from) return `The figure shows the state at ${begins}, where this question begins.`;
+  const state = isRunStart(run, shown) ? 'the start of the run' : `the state at ${shownAt}`;
+  // Held moves take no time.
+  const when = shownAt === begins ? '' : `, at ${begins}`;
+  return `The figure shows ${state}. This question begins later${when}.`;
+}
+
 /** A task can last many simulated seconds, but its sheet needs only the start, unless more is described. */
 function shortenTaskScene(loaded: LoadedLessonScene): LoadedLessonScene {
   const { scene, scenario } = loaded;
@@ -130,10 +165,9 @@ function shortenTaskScene(loaded: LoadedLessonScene): LoadedLessonScene {
   ].join(' ');
   if (scene.ask !== undefined || findPlaceholderNames(texts).length > 0) return loaded;
   if (scenario.commands?.some(({ atMs }) => atMs !== 0)) return loaded;
-  const dryRun = startSceneDryRun(loaded);
-  while (dryRun.from === null && !dryRun.advance(EVENTS_PER_SEARCH_STEP));
-  if (dryRun.from === null) return loaded;
-  return { ...loaded, scene: { ...scene, until: { atMs: dryRun.from.us / 1000 } } };
+  const from = findStart(loaded);
+  if (from === null) return loaded;
+  return { ...loaded, scene: { ...scene, until: { atMs: from.us / 1000 } } };
 }
 
 /** The givens are printed once for all parts that share a run. */
@@ -197,18 +231,10 @@ export async function buildExamProblems(
       drafts.set(title, { title, introduction, card, givens: [], figures: [], parts, endEvent: 0 });
       continue;
     }
-    // Scenes that open at different times need different figures.
+    // Scenes that open at different times have different givens.
     const key = JSON.stringify([sameRunAs ?? title, from.event]);
     const earlier = drafts.get(key);
-    if (sameRunAs !== undefined && earlier === undefined)
-      warnings.push(
-        `“${title}” opens at another time than “${sameRunAs}”. Check that one figure does not give away the other answer.`,
-      );
-    const continuedQuestion = one.continued?.findLast((scene) => scene.ask);
-    if (continuedQuestion !== undefined)
-      warnings.push(
-        `“${title}” continues “${continuedQuestion.title}”. Check that its figure does not give away that answer.`,
-      );
+    const shown = findFigurePosition(scenes, one, from);
     const endEvent = (until ?? from).event;
     const introduction = dryRun.fill(say);
     const givens =
@@ -220,12 +246,10 @@ export async function buildExamProblems(
               parts: listScenesOfRun(scenes, one.scene),
             }),
             formatBugLabel(run),
-            !isRunStart(run, from)
-              ? `The figure shows the state at ${createExportTextFormatter(run).instant(getClockUs(run, from))}, where this question begins.`
-              : '',
+            describeFigure(run, shown, from),
           ].filter(Boolean);
     drafts.set(key, {
-      ...(earlier ?? { title, introduction, card, figures: drawExamFigures(run, from) }),
+      ...(earlier ?? { title, introduction, card, figures: drawExamFigures(run, shown) }),
       givens,
       endEvent: Math.max(endEvent, earlier?.endEvent ?? 0),
       parts: [
