@@ -27,7 +27,7 @@ export interface BackupRule<T> {
   readonly kind: WorkKind;
   /**
    * Names the piece of work that a value belongs to. `id` follows the key's first dot, and `items`
-   * has the other stored texts by their keys.
+   * has the other stored texts by their keys. The value is null if it is damaged, and the rule may then throw.
    */
   name?(value: T, id: string, items: ReadonlyMap<string, string>): string;
   /** Combines two different versions without dropping anything unseen. By default, the declaration's `merge` does. */

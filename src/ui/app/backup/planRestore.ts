@@ -30,13 +30,16 @@ function readOrNull<T>(read: () => T): T | null {
 const decode = ({ parse, format = JSON }: WorkDeclaration, text: string): unknown =>
   parse(format.parse(text));
 
-/** Returns null for an item that only accompanies other work, and for progress. A damaged item has its ID. */
+/** Returns null for an item that only accompanies other work, and for progress. */
 export function nameItem(key: string, items: Items): string | null {
   const declaration = findDeclaration(key);
   if (declaration?.backup.name === undefined) return null;
   const id = key.slice(key.indexOf('.') + 1);
-  const readName = () => declaration.backup.name!(decode(declaration, items.get(key)!), id, items);
-  return readOrNull(readName) ?? id;
+  const text = items.get(key)!;
+  const value = readOrNull(() => decode(declaration, text));
+  const name = readOrNull(() => declaration.backup.name!(value, id, items));
+  // The damage is usually elsewhere in the item.
+  return name ?? /"(?:name|title)":"([^"\\]+)"/.exec(text)?.[1] ?? id;
 }
 
 /** `own` is undefined if this browser lacks the item. Throws if the backup's version is damaged. */

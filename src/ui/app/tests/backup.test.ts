@@ -24,6 +24,17 @@ const toItems = (values: Record<string, unknown>): Items =>
 const draft = (seen: object, comment: string): string =>
   `${JSON.stringify({ form: 1, title: 'Demo', atMs: Date.UTC(2026, 4, 15, 12), seen })}\n${JSON.stringify({ name: 'Demo', comment })}`;
 
+it('names a program or marks that cannot be read', () => {
+  const version = { id: 'homework x', releasedId: 'homework x', isUnique: true, parts: [] };
+  const items = toItems({
+    'program.1': '{"name":"ring.js","sour',
+    'marks.homework x': '[{"name":"Ada',
+    gradedVersions: [{ ...version, title: 'Sheet 2' }],
+  });
+  expect(nameItem('program.1', items)).toBe('ring.js');
+  expect(nameItem('marks.homework x', items)).toBe('Sheet 2');
+});
+
 describe('the file', () => {
   const items = toItems({ 'scenario.a': draft({ x: 1 }, 'Zoë'), 'passed.bully': 'true' });
   const edit = async (change: (text: string) => BlobPart): Promise<Blob> =>
