@@ -13,6 +13,8 @@ export interface Score {
   readonly points: number;
   /** Why the student did not get full points. */
   readonly reason?: string;
+  /** The reason without the correct answer, if it has one. */
+  readonly feedback?: string;
   /** Why the student got points that the same work would not earn today. */
   readonly keptBecause?: string;
   /** The title of the scene that the student got from a pool. */

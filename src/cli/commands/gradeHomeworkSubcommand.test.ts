@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, it } from 'vitest';
 import { formatSubmissionFile } from '../../lessons/submission';
 import {
+  changeAnswer,
   loadSampleHomework,
   solveHomework,
   toSubmissionUrl,
@@ -31,6 +32,9 @@ Participant 2,Bo Li,b2002,,12.00,-,`,
 beforeAll(async () => {
   const lesson = await loadSampleHomework();
   files.set('a.txt', formatSubmissionFile(await solveHomework(lesson, 'a1001')));
+  const response = { type: 'number', value: 999 } as const;
+  const wrong = changeAnswer(await solveHomework(lesson, 'b2002'), 0, { response });
+  files.set('wrong.txt', formatSubmissionFile(wrong));
   files.set('-', toSubmissionUrl(await solveHomework(lesson, 'b2002')));
 });
 
@@ -55,6 +59,17 @@ it('grades several inputs, and lists who is missing', async () => {
     'roster.txt: 3 students, with IDs from the entries in the list.\nSkipped: note.txt: No submission link was found.\nMissing: c3003\nGraded: 2, flagged: 0, unreadable: 0, missing: 1.\n',
   );
 });
+
+it.each(['moodle', 'moodle-worksheet'])(
+  'tells the correct answers in %s only with --tell-answers',
+  async (gradebook) => {
+    const line = `homework.json wrong.txt --roster worksheet.csv --gradebook ${gradebook}`;
+    const [plain, told] = [await runGrade(line), await runGrade(`${line} --tell-answers`)];
+    expect(plain.out).toContain('Answered 999, which is not correct.');
+    expect(plain.out).not.toContain('the correct answer');
+    expect(told.out).toMatch(/Answered 999; the correct answer is \d+\./);
+  },
+);
 
 it('prints a gradebook file', async () => {
   const { out } = await runGrade('homework.json a.txt --gradebook moodle');
@@ -88,6 +103,7 @@ it.each([
     1,
     'and the export from your LMS as --roster',
   ],
+  ['homework.json a.txt --tell-answers', 1, '--tell-answers needs --gradebook moodle'],
   ['lesson.json a.txt --replace', 1, '--replace needs a lesson with "mode": "homework".'],
   ['homework.json note.txt', 2, 'No submission for "Homework 1: leader election" was found.'],
   ['homework.json a.txt --gradebook ilias', 1, 'must be moodle-worksheet, moodle or canvas'],

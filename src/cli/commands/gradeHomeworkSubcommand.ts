@@ -23,7 +23,7 @@ import { readSubmissionInputs } from '../input/readSubmissionInputs';
 import type { CliIo } from '../stdioAndFileAccess';
 import { formatTable } from '../output/terminalFormatting';
 
-export const HOMEWORK_OPTIONS = ['roster', 'id-column', 'gradebook', 'replace'];
+export const HOMEWORK_OPTIONS = ['roster', 'id-column', 'gradebook', 'replace', 'tell-answers'];
 
 const getLabel = ({ id, name }: StudentGrade): string =>
   [...new Set([id, name])].filter(Boolean).join(' ');
@@ -73,6 +73,7 @@ export async function runGradeHomeworkCommand(
   const { out } = options;
   const gradebook = parseGradebookOption(args);
   const replaces = flags.has('replace');
+  const csvOptions = { base, replaces, tellsAnswers: flags.has('tell-answers') };
   const roster = await loadRoster(options, io);
   const ownFiles = [lessonSource, options['roster'] ?? ''];
   const grading = gradeHomework(lesson, await readSubmissionInputs(sources, ownFiles, io), roster);
@@ -97,13 +98,11 @@ export async function runGradeHomeworkCommand(
   requireUsableGradebook(grades, gradebook);
 
   if (out !== undefined) {
-    const lines = formatGradesCsvFile(grades, gradebook, { base, replaces })
-      .split('\n')
-      .slice(0, -1);
+    const lines = formatGradesCsvFile(grades, gradebook, csvOptions).split('\n').slice(0, -1);
     await writeLinesToFile(out, lines, io, { replacesStdout: options['format'] !== 'text' });
   }
   const printCsv = (): void => {
-    if (out === undefined) io.out(formatGradesCsv(grades, gradebook, { base, replaces }));
+    if (out === undefined) io.out(formatGradesCsv(grades, gradebook, csvOptions));
   };
   const isCsv = out !== undefined || gradebook !== undefined || flags.has('csv');
   const students = grades.students.map((one) => ({ ...one, link: one.link && base + one.link }));

@@ -410,6 +410,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
       ID_COLUMN,
       ['--gradebook <lms>', 'for a homework: write the CSV for moodle-worksheet, moodle or canvas'],
       REPLACE,
+      ['--tell-answers', "with --gradebook: add the correct answers to Moodle's comments"],
       REPORT_FORMAT_OPTION,
     ],
     examples: [

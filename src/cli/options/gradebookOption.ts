@@ -1,4 +1,4 @@
-/** The options `--gradebook` and `--replace` of `grade` and `test`. */
+/** The options `--gradebook`, `--replace` and `--tell-answers`. */
 import type { ClassGrades } from '../../grading/gradeTypes';
 import type { Gradebook } from '../../grading/gradebooks/gradesCsv';
 import { GRADEBOOKS, listGradebookStudents } from '../../grading/gradebooks/gradesCsv';
@@ -21,6 +21,8 @@ export function parseGradebookOption({ options, flags }: CliArgs): Gradebook | u
     throw createUsageError(
       '--replace needs --gradebook, and the export from your LMS as --roster.',
     );
+  if (flags.has('tell-answers') && !choice?.startsWith('moodle'))
+    throw createUsageError('--tell-answers needs --gradebook moodle or moodle-worksheet.');
   if (choice !== undefined && out === undefined && format !== undefined)
     throw createUsageError('--gradebook and --format can be used together only with --out.');
   return choice;

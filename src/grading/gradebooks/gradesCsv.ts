@@ -62,7 +62,11 @@ function listDetailedRows(grades: ClassGrades, base: string): Rows {
 }
 
 /** Moodle lets the lecturer map the columns. It needs one that identifies every student. */
-function listMoodleRows(grades: ClassGrades, students: readonly StudentGrade[]): Rows {
+function listMoodleRows(
+  grades: ClassGrades,
+  students: readonly StudentGrade[],
+  tellsAnswers: boolean,
+): Rows {
   const candidates: readonly (readonly [string, (student: StudentGrade) => string])[] = [
     ['ID number', getStudentNumber],
     ['Email address', getEmail],
@@ -77,7 +81,7 @@ function listMoodleRows(grades: ClassGrades, students: readonly StudentGrade[]):
       ...identifiers.map(([, getCell]) => getCell(student)),
       student.name,
       student.total,
-      formatComment(grades, student),
+      formatComment(grades, student, tellsAnswers),
     ]),
   ];
 }
@@ -118,18 +122,22 @@ interface GradesCsvOptions {
   readonly base?: string;
   /** Makes a gradebook file replace the grades and comments that were entered in the LMS. */
   readonly replaces?: boolean;
+  /** Adds the correct answers to Moodle's comments. Students could pass them on to someone who has an extension. */
+  readonly tellsAnswers?: boolean;
 }
 
 export function formatGradesCsv(
   grades: ClassGrades,
   gradebook?: Gradebook,
-  { base = '', replaces = false }: GradesCsvOptions = {},
+  { base = '', replaces = false, tellsAnswers = false }: GradesCsvOptions = {},
 ): string {
   if (gradebook === undefined) return formatRows(listDetailedRows(grades, base));
   const kept = new Set(replaces ? [] : listManualEntries(grades).map(({ student }) => student));
   const students = listGradebookStudents(grades, gradebook).filter((one) => !kept.has(one));
-  if (gradebook === 'moodle-worksheet') return joinLines(listWorksheetLines(grades, students));
-  return formatRows((gradebook === 'moodle' ? listMoodleRows : listCanvasRows)(grades, students));
+  if (gradebook === 'moodle-worksheet')
+    return joinLines(listWorksheetLines(grades, students, tellsAnswers));
+  if (gradebook === 'moodle') return formatRows(listMoodleRows(grades, students, tellsAnswers));
+  return formatRows(listCanvasRows(grades, students));
 }
 
 /** The file that the page and `grade --out` save. Only the one for spreadsheets needs a byte order mark. */

@@ -61,7 +61,7 @@ export function listManualEntries(grades: ClassGrades): ManualEntry[] {
     const [, percentage] = PERCENTAGE.exec(grade) ?? [];
     const shown = parseGrade(percentage ?? grade);
     const max = percentage ? 100 : worksheet?.maxGrade;
-    const known = listFeedback(grades, student);
+    const known = listFeedback(grades, student, true);
     const stated = readOwnComment(comment, known);
     if (stated !== null) {
       // A gradebook's export does not tell its maximum, nor which of Conclave's files was imported.

@@ -66,15 +66,21 @@ export const scalePoints = (
   max: number,
 ): number => roundDecimal(((total ?? 0) * max) / (maxTotal || 1), 2);
 
-export function formatComment(grades: ClassGrades, student: StudentGrade): string {
+export function formatComment(
+  grades: ClassGrades,
+  student: StudentGrade,
+  tellsAnswers: boolean,
+): string {
   const points = `Points: ${student.total} of ${grades.maxTotal}.`;
-  return escapeComment(markComment([points, ...listFeedback(grades, student)].join(' ')));
+  const feedback = listFeedback(grades, student, tellsAnswers);
+  return escapeComment(markComment([points, ...feedback].join(' ')));
 }
 
 /** Returns the lines of the file. Moodle keeps the grade and the comment of a student who has no line. */
 export function listWorksheetLines(
   grades: ClassGrades,
   students: readonly StudentGrade[],
+  tellsAnswers: boolean,
 ): string[] {
   const exported = findExportedColumns(grades);
   const { identifier, grade, modified, feedback, maxGrade } = exported ?? ENGLISH_WORKSHEET;
@@ -83,7 +89,7 @@ export function listWorksheetLines(
     scalePoints(grades, student, maxGrade),
     // With this time, Moodle protects a grade that was changed after the download.
     readCell(student.roster, modified) || '-',
-    formatComment(grades, student),
+    formatComment(grades, student, tellsAnswers),
   ]);
   return [[identifier, grade, modified, feedback], ...rows].map((row) =>
     row

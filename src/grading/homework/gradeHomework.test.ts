@@ -130,10 +130,12 @@ describe('points', () => {
       {
         points: 0,
         reason: `Answered 999; the correct answer is ${String(ada.answers[0]!.response!.value)}.`,
+        feedback: 'Answered 999, which is not correct.',
       },
       {
         points: 0,
         reason: expect.stringMatching(/^Not answered; the correct answer is S\d/) as string,
+        feedback: 'Not answered.',
       },
       { points: 1, alternative: 'ZooKeeper' },
       { points: 0, reason: 'The goal was reached with 3 actions, but the limit is 2.' },

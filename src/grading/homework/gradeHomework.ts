@@ -14,6 +14,7 @@ import { normalizeStudentId } from '../../lessons/templates/instanceIdentity';
 import type { AssignedItem, Person } from '../submissions/assignToStudents';
 import { assignToStudents } from '../submissions/assignToStudents';
 import { findLatestTime } from '../submissions/attemptTimes';
+import { findSeenInstance } from './findSeenInstance';
 import type { Attempt, StudentWork } from './flagSubmissions';
 import { countMismatches, createFlagger, isIdUnverifiable } from './flagSubmissions';
 import type { ClassGrades, Flag, GradeColumn, Score, StudentGrade } from '../gradeTypes';
@@ -135,7 +136,7 @@ function* scoreAttempt(attempt: Attempt | null): Generator<void, Marks> {
   if (attempt.owner === undefined)
     return { total: sumPoints(earned.map(({ points }) => points)), scores: earned };
   // Reasons can reach the student as feedback, so they do not name the other student.
-  const scores = earned.map(({ reason, keptBecause: _, ...score }) => ({
+  const scores = earned.map(({ reason, keptBecause: _, feedback: _feedback, ...score }) => ({
     ...score,
     points: 0,
     reason:
@@ -192,15 +193,19 @@ function listUnanswerableQuestions(works: readonly StudentWork[]): string[] {
   return [...new Set(warnings)];
 }
 
-/**
- * Fails only if the lesson cannot be graded, or there are too many submissions. `formerVersions` has
- * the lesson with the variants that it had under each former title, for the submissions that name it.
- */
+export interface EarlierVersions {
+  /** The lesson with the variants that it had under each former title, for the submissions that name it. */
+  readonly byTitle: ReadonlyMap<string, LoadedLesson>;
+  /** The versions with other runs that students may have got, latest first. */
+  readonly handedOut: readonly LoadedLesson[];
+}
+
+/** Fails only if the lesson cannot be graded, or there are too many submissions. */
 export async function* gradeHomework(
   lesson: LoadedLesson,
   files: readonly InputFile[],
   roster: Roster | null,
-  formerVersions: ReadonlyMap<string, LoadedLesson> = new Map(),
+  { byTitle, handedOut }: EarlierVersions = { byTitle: new Map(), handedOut: [] },
 ): Work<Result<ClassGrades>> {
   const usable = requireAuthorsFile({ ok: true, value: lesson });
   if (!usable.ok) return usable;
@@ -217,23 +222,25 @@ export async function* gradeHomework(
 
   const onRoster = roster?.students.map(({ id }) => ({ lesson: title, studentId: id })) ?? [];
   const getKey = (one: Pick<HomeworkSubmission, 'lesson' | 'studentId'>): string =>
-    JSON.stringify([
-      formerVersions.has(one.lesson) && one.lesson,
-      normalizeStudentId(one.studentId),
-    ]);
+    JSON.stringify([byTitle.has(one.lesson) && one.lesson, normalizeStudentId(one.studentId)]);
   const ids = groupBy([...submitted, ...onRoster], getKey);
   const instances = new Map<string, StudentInstance>();
   // Each student takes two steps: recreating the instance, and scoring.
   const all = 2 * ids.size;
   for (const [key, [first]] of ids) {
-    const version = formerVersions.get(first!.lesson) ?? lesson;
+    const version = byTitle.get(first!.lesson) ?? lesson;
     const instance = await createStudentInstance(version, first!.studentId);
     if (!instance.ok) return instance;
     instances.set(key, instance.value);
     yield { done: instances.size, all };
   }
+  const seen = new Map<HomeworkSubmission | null, StudentInstance>();
+  for (const one of submitted) {
+    seen.set(one, await findSeenInstance(one, instances.get(getKey(one))!, handedOut));
+    if (handedOut.length > 0) yield { done: instances.size, all };
+  }
   const getInstance = (submission: HomeworkSubmission | null): StudentInstance =>
-    (submission && instances.get(getKey(submission))) ?? [];
+    seen.get(submission) ?? [];
 
   const checked = received.map((item) => checkLesson(item, title, getInstance(item.submission)));
   const { people, items } = assignToStudents(checked, roster?.students ?? []);

@@ -121,9 +121,10 @@ export function* scoreSubmission(
       const hadFormerKey = scene.scene.formerUntil && (isFrom06 || !answer?.isCorrected);
       const isKept = !isRight && hadFormerKey && isRightIn(seen.map(withFormerEnd));
       scores.push({
-        ...toScore(ask.points ?? 1, isRight || isKept ? undefined : error),
+        ...toScore(ask.points ?? 1, isRight || isKept ? undefined : error.reason),
+        ...(!isRight && !isKept && { feedback: error.feedback + suffix }),
         ...(isKept && {
-          keptBecause: `${error} The answer matches the key as it was handed out, and keeps its points.`,
+          keptBecause: `${error.reason} The answer matches the key as it was handed out, and keeps its points.`,
         }),
       });
     }

@@ -86,10 +86,13 @@ export function explainError(
   scene: InstanceScene,
   response?: QuestionResponse,
   isOtherInstance = false,
-): string | undefined {
+): { readonly reason: string; readonly feedback: string } | undefined {
   if (scene.correct === null || (response && isCorrectFor(scene, response))) return undefined;
   // The student may not have seen this option's text.
   const verb = isOtherInstance && response?.type === 'choice' ? 'Graded as' : 'Answered';
   const given = response ? `${verb} ${describeResponse(scene, response)}` : 'Not answered';
-  return `${given}; the correct answer is ${describeResponse(scene, scene.correct)}.`;
+  return {
+    reason: `${given}; the correct answer is ${describeResponse(scene, scene.correct)}.`,
+    feedback: response ? `${given}, which is not correct.` : `${given}.`,
+  };
 }

@@ -11,6 +11,7 @@ export type WorkKey =
   | `scenario.${string}`
   | `lesson.${string}`
   | `variants.${string}`
+  | `handedOut.${string}`
   | 'ownHomework'
   | `homework.${string}`
   | `program.${string}`

@@ -90,6 +90,7 @@ export const gradingTexts = {
     '{{count}} students have a grade or comment that was entered in {{lms}}. The gradebook files replace them.',
   'grading.manual.row': ': {{grade}} in {{lms}}, {{total}} of {{maxTotal}} points here.',
   'grading.manual.noGrade': 'no grade',
+  'grading.tellAnswers': 'Tell students the correct answers in Moodle’s comments',
   'grading.manual.replace': 'Replace with Conclave’s grades and comments',
   'grading.needsRoster': 'Needs a roster with these students.',
   'grading.detailsHelp': 'All rows, with reasons.',

@@ -313,8 +313,6 @@ export const lessonEditorTexts = {
   'writing.totalPoints_one': 'Total: {{count}} point.',
   'writing.totalPoints_other': 'Total: {{count}} points.',
   'writing.ungradedScenes': 'Without a complete question or task: {{titles}}.',
-  'writing.changeWarning':
-    'Save the version that you hand out as a file, and grade with it. Changing a question, its title or what varies afterward can give students other variants.',
 
   'writing.name_homework': 'Homework title',
   'writing.undo_homework': 'Undo homework edit',

@@ -1,5 +1,6 @@
 /** The declarations of all stored work, by the start of their keys. A new key of work does not compile until it is listed here. */
 import { browserDraftStorage } from '../../features/lesson-editor/drafts/browserDraftStorage';
+import { handedOutVersions } from '../../features/lesson-editor/drafts/handedOutVersions';
 import { recordedVariants } from '../../features/lesson-editor/drafts/storedVariants';
 import type { BackupRule, ValueDeclaration } from '../../lib/backupRule';
 import type { WorkKey } from '../../lib/browserStorage';
@@ -26,6 +27,7 @@ const DECLARATIONS: Record<Name<WorkKey> | GradingItemName, object> = {
   scenario: scenarioStorage.family.declaration,
   lesson: browserDraftStorage.family.declaration,
   variants: recordedVariants.declaration,
+  handedOut: handedOutVersions.declaration,
   ownHomework: ownHomeworkStore.declaration,
   homework: storedHomework.declaration,
 

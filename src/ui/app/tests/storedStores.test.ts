@@ -25,6 +25,7 @@ import { resultsStore } from '../../state/review/questionResults';
 import { ownHomeworkStore } from '../../state/stores/ownHomework';
 import { completedFlags, passedFlags } from '../../state/catalog/achievements';
 import { storedPrograms } from '../../state/programs/storedPrograms';
+import { handedOutVersions } from '../../features/lesson-editor/drafts/handedOutVersions';
 import { recordedVariants } from '../../features/lesson-editor/drafts/storedVariants';
 
 const browser = installFakeBrowser();
@@ -119,6 +120,11 @@ const EXAMPLES: Record<string, ReturnType<typeof example>> = {
     { name: 'a.js', source: '2', editedAt: 2 },
   ),
   variants: example(recordedVariants.at('a\nb'), '0'.repeat(256), '1'.repeat(256)),
+  handedOut: example(
+    handedOutVersions.at('a'),
+    [{ v: 1, title: 'A', scenes: [{ title: 'Q', scenario: 'ring/simple' }] }],
+    [{ v: 1, title: 'A', scenes: [{ title: 'Q', scenario: 'bully/cs425' }] }],
+  ),
   unsharedScenes: example(unsharedScenesStore, ['a'], ['b']),
   completed: example(completedFlags.at('lesson.raft'), true, true),
   passed: example(passedFlags.at('bully'), true, true),

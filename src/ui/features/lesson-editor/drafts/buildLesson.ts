@@ -5,6 +5,7 @@ import { readLesson, getAvailablePlaceholderNames } from '../../../../lessons';
 import type { Result } from '../../../../scenario/types';
 import { failWithProblem } from '../../../../scenario/validation/validationProblems';
 import { createLessonSceneSession } from './simulateScenePreview';
+import { keepHandedOut } from './handedOutVersions';
 import type { LessonDraft } from './lessonDraft';
 import { draftToLesson } from './lessonDraft';
 import { freezeTitles } from './questionNumbers';
@@ -46,7 +47,9 @@ export async function buildLessonDocument(draft: LessonDraft): Promise<Lesson> {
   freezeTitles(draft);
   const lesson = await buildPreviewDocument(draft);
   const recorded = await waitForVariants(lesson);
-  return recorded.ok ? recorded.value : lesson;
+  if (!recorded.ok) return lesson;
+  keepHandedOut(recorded.value);
+  return recorded.value;
 }
 
 /** Builds the document to hand out, validates it and loads its scenarios. */
@@ -59,5 +62,7 @@ export async function buildPlayableLesson(draft: LessonDraft): Promise<Result<Lo
     );
   freezeTitles(draft);
   const recorded = await waitForVariants(await buildPreviewDocument(draft));
-  return recorded.ok ? readLesson(recorded.value, 'link') : recorded;
+  if (!recorded.ok) return recorded;
+  keepHandedOut(recorded.value);
+  return readLesson(recorded.value, 'link');
 }

@@ -4,7 +4,6 @@ import type { ReactNode } from 'react';
 import { useCallback, useEffect } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson } from '../../../../lessons';
-import { hasVariants } from '../../../../lessons';
 import { omitContinuedScenarios } from '../../../../lessons/sceneSteps';
 import { downloadText, toFileName } from '../../../lib/download';
 import { markOwnHomework } from '../../../state/stores/ownHomework';
@@ -139,7 +138,6 @@ export function LessonExportPanel({ onBack }: { readonly onBack: () => void }): 
           {ungraded.length > 0 && t('writing.ungradedScenes', { titles: ungraded.join(', ') })}
         </p>
       )}
-      {hasVariants({ v: 1, ...draft }) && <p className="callout">{t('writing.changeWarning')}</p>}
       <Button icon={Library} onPress={() => void modes.showPage('teach')}>
         {t('writing.others')}
       </Button>

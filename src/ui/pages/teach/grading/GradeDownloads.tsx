@@ -31,11 +31,13 @@ function GradebookDownload({
   grades,
   gradebook,
   kept,
+  tellsAnswers,
 }: {
   readonly grades: ClassGrades;
   readonly gradebook: Gradebook;
   /** The rows that stay as they are in the LMS. */
   readonly kept: readonly ManualEntry[];
+  readonly tellsAnswers: boolean;
 }): ReactNode {
   const { t } = useTranslation();
   const included = new Set(listGradebookStudents(grades, gradebook));
@@ -60,7 +62,7 @@ function GradebookDownload({
         save={() =>
           downloadText(
             `${toFileName(grades.lesson)}-${gradebook}.csv`,
-            formatGradesCsvFile(grades, gradebook, { replaces: kept.length === 0 }),
+            formatGradesCsvFile(grades, gradebook, { replaces: kept.length === 0, tellsAnswers }),
             'text/csv',
           )
         }
@@ -147,6 +149,8 @@ export function GradeDownloads({ grades, details, hasMarks }: Props): ReactNode 
   const manual = hasGrades ? listManualEntries(grades) : [];
   const [replaces, setReplaces] = useState(false);
   const kept = replaces ? [] : manual;
+  const [tellsAnswers, setTellsAnswers] = useState(false);
+  const hasAnswers = grades.students.some(({ scores }) => scores.some((one) => one.feedback));
   return (
     <>
       {manual.length > 0 && (
@@ -157,10 +161,23 @@ export function GradeDownloads({ grades, details, hasMarks }: Props): ReactNode 
           onChange={setReplaces}
         />
       )}
+      {hasGrades && hasAnswers && (
+        <Checkbox
+          label={t('grading.tellAnswers')}
+          checked={tellsAnswers}
+          onChange={setTellsAnswers}
+        />
+      )}
       <div className="grading__downloads">
         {hasGrades &&
           GRADEBOOKS.map((one) => (
-            <GradebookDownload key={one} grades={grades} gradebook={one} kept={kept} />
+            <GradebookDownload
+              key={one}
+              grades={grades}
+              gradebook={one}
+              kept={kept}
+              tellsAnswers={tellsAnswers}
+            />
           ))}
         <div>
           <ExportButton

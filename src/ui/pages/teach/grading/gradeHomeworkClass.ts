@@ -2,6 +2,8 @@
 import i18next from 'i18next';
 import type { LoadedLesson } from '../../../../lessons';
 import { finishSceneDryRun, hasVariants, readLesson } from '../../../../lessons';
+import { findSeenInstance } from '../../../../grading/homework/findSeenInstance';
+import type { EarlierVersions } from '../../../../grading/homework/gradeHomework';
 import { gradeHomework } from '../../../../grading/homework/gradeHomework';
 import { formatGradesCsvFile } from '../../../../grading/gradebooks/gradesCsv';
 import { findAnswer } from '../../../../grading/homework/scoreSubmission';
@@ -13,6 +15,7 @@ import {
 import type { SubmittedAnswer } from '../../../../lessons/submission';
 import { decodeSubmission } from '../../../../lessons/submission';
 import { splitBoldText } from '../../../../lessons/splitBoldText';
+import { listOtherHandedOut } from '../../../features/lesson-editor/drafts/handedOutVersions';
 import { requireValue } from '../../../lib/labels/formatProblems';
 import { getShareUrl } from '../../../lib/shareUrl';
 import { SLICE_MS } from '../../../lib/timeSlicing';
@@ -49,18 +52,24 @@ function listSceneWork(instance: InstanceScene, answer?: SubmittedAnswer): WorkI
   ];
 }
 
-type Versions = ReadonlyMap<string, LoadedLesson>;
-
-async function listWork(lesson: LoadedLesson, former: Versions, link: string): Promise<WorkItem[]> {
+async function listWork(
+  lesson: LoadedLesson,
+  earlier: EarlierVersions,
+  link: string,
+): Promise<WorkItem[]> {
   if (link === '') return [];
   const submission = requireValue(decodeSubmission(link));
-  const version = former.get(submission.lesson) ?? lesson;
-  const scenes = requireValue(await createStudentInstance(version, submission.studentId));
+  const version = earlier.byTitle.get(submission.lesson) ?? lesson;
+  const current = requireValue(await createStudentInstance(version, submission.studentId));
+  const scenes = await findSeenInstance(submission, current, earlier.handedOut);
   return scenes.flatMap((scene) => listSceneWork(scene, findAnswer(submission, scene)));
 }
 
 /** Without a seed, variants depend on the title. Only this grading's titles count, or a student could pick a variant. */
-async function loadFormerVersions({ lesson }: LoadedLesson, id: string): Promise<Versions> {
+async function loadFormerVersions(
+  { lesson }: LoadedLesson,
+  id: string,
+): Promise<EarlierVersions['byTitle']> {
   const versions = new Map<string, LoadedLesson>();
   if (!hasVariants(lesson)) return versions;
   const graded = gradedVersionsStore.read().filter((one) => one.id === id);
@@ -79,8 +88,15 @@ export async function gradeHomeworkClass(
   { id, uploads, roster, signal, onProgress }: GradingJob,
 ): Promise<GradedClass> {
   const files = uploads.flatMap((upload) => upload.files);
-  const former = await loadFormerVersions(lesson, id);
-  const grading = gradeHomework(lesson, files, roster, former);
+  const read = await Promise.all(
+    listOtherHandedOut(lesson.lesson).map((one) => readLesson(one, 'link')),
+  );
+  const earlier = {
+    byTitle: await loadFormerVersions(lesson, id),
+    // A draft with problems can be saved as a file, but no student can have opened it.
+    handedOut: read.flatMap((one) => (one.ok ? one.value : [])),
+  };
+  const grading = gradeHomework(lesson, files, roster, earlier);
   let step = await grading.next();
   for (let sliceStartMs = performance.now(); step.done !== true; step = await grading.next()) {
     if (performance.now() - sliceStartMs < SLICE_MS) continue;
@@ -94,7 +110,7 @@ export async function gradeHomeworkClass(
   return {
     grades,
     submissions,
-    loadWork: async (at) => ({ items: await listWork(lesson, former, submissions[at]!) }),
+    loadWork: async (at) => ({ items: await listWork(lesson, earlier, submissions[at]!) }),
     formatDetails: (changed) => formatGradesCsvFile(changed, undefined, { base: getShareUrl('') }),
   };
 }
