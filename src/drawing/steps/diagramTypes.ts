@@ -42,6 +42,7 @@ export interface StepArrow {
   /** Set if the sender has no mark there. */
   readonly origin: { readonly x: number; readonly y: number } | null;
   readonly tip: { readonly x: number; readonly y: number; readonly degrees: number };
+  readonly middle: { readonly x: number; readonly y: number };
   readonly end: 'delivered' | 'lost' | 'flying';
   readonly weight: 'faint' | 'normal' | 'bold';
   readonly color: MessageStyle['color'];

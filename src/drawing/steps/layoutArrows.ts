@@ -94,7 +94,7 @@ function routeArrow(
   flight: Flight,
   target: StepMark | undefined,
   obstacles: readonly StepMark[],
-): Pick<StepArrow, 'path' | 'tip'> & { readonly middle: Point } {
+): Pick<StepArrow, 'path' | 'tip' | 'middle'> {
   const { from, to, end } = flight;
   const control = findControlPoint(flight, obstacles);
   const angle = Math.atan2(to.y - control.y, to.x - control.x);
@@ -170,7 +170,7 @@ export function layoutArrows(
       const isUsed = end === 'flying' || acting.has(message.endedBy) || (end === 'lost' && isAlone);
       const rank = isBold && pitch > MIN_PITCH.forWeights ? 2 : Number(isUsed || isBold);
       const obstacles = pitch > MIN_PITCH.toBend ? marks : [];
-      const { middle, ...route } = routeArrow(flight, markAt.get(formatPoint(to)), obstacles);
+      const route = routeArrow(flight, markAt.get(formatPoint(to)), obstacles);
       return {
         ...route,
         sent: message.index,
@@ -179,7 +179,7 @@ export function layoutArrows(
         weight: WEIGHTS[rank]!,
         color: message.face.color,
         isReply: isReplyShape(message.face.shape),
-        value: isAlone ? placeValue(flight, middle) : null,
+        value: isAlone ? placeValue(flight, route.middle) : null,
       };
     })
     .sort((a, b) => WEIGHTS.indexOf(a.weight) - WEIGHTS.indexOf(b.weight));

@@ -315,6 +315,8 @@ export interface Presentation {
   ) => StrandedNodes | null;
   /** True if the nodes form a ring in which no message gets past a crashed node. */
   readonly needsIntactRing?: (world: WorldView) => boolean;
+  /** True if the algorithm's guarantees end with the first lost message. */
+  readonly assumesNoLoss?: true;
   /** The actions in a node's first menu, such as resigning, each with the role that gets it there, or `any`. */
   readonly mainActions?: { readonly [action: string]: string };
   /**

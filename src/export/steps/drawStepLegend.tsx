@@ -30,6 +30,7 @@ const PLAIN_ARROW: StepArrow = {
   sent: 0,
   path: 'M0 0H26',
   origin: null,
+  middle: { x: 0, y: 0 },
   tip: { x: 30, y: 0, degrees: 0 },
   end: 'delivered',
   weight: 'normal',

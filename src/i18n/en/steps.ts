@@ -3,6 +3,7 @@ export const stepsTexts = {
   'steps.empty': 'Play the run or step forward, and its steps appear here.',
   'steps.noMatch': 'No step matches the filter.',
   'steps.outcome': 'Outcome',
+  'steps.endings': 'Other endings',
   'steps.belief.leader_one': '{{nodes, Node}} believes that {{leader, node}} leads.',
   'steps.belief.leader_other': '{{nodes, Node}} believe that {{leader, node}} leads.',
   'steps.belief.none_one': '{{nodes, Node}} knows no leader.',

@@ -62,7 +62,7 @@ function Partition({ mark, pitch }: { mark: PartitionMark; pitch: number }): Rea
   );
 }
 
-function Arrow(props: { arrow: StepArrow; hasTip: boolean; isPicked: boolean }): ReactNode {
+export function Arrow(props: { arrow: StepArrow; hasTip: boolean; isPicked: boolean }): ReactNode {
   const { sent, path, origin, tip, end, weight, color, isReply } = props.arrow;
   const kinds = [color, weight, end, ...(isReply ? ['reply'] : [])];
   return (

@@ -70,6 +70,7 @@ export const presentation: PresentationOptions = {
   }),
   electedBy: explainWin,
   explainSplitBrain,
+  assumesNoLoss: true,
   getCaptionValues,
   variables: getVariables,
   keyVariables: ['bids'],

@@ -121,6 +121,7 @@ const shared: PresentationOptions = {
   nodeView: { decorations: getDecorations },
   layout: 'ring',
   needsIntactRing,
+  assumesNoLoss: true,
   explainSplitBrain: explainLastingSplitBrain,
   ring: { bothWays: () => false, next: getCurrentSuccessor },
   stranded: createStrandedNodeDetector({ isBidirectional: false, canReelect: true }),

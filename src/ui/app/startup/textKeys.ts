@@ -20,6 +20,7 @@ export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
   typeof import('../../../i18n/en/detailsPanel').detailsPanelTexts &
   typeof import('../../../i18n/en/dialogs').dialogTexts &
   typeof import('../../../i18n/en/embed').embedTexts &
+  typeof import('../../../i18n/en/endings').endingsTexts &
   typeof import('../../../i18n/en/exerciseAnswer').exerciseAnswerTexts &
   typeof import('../../../i18n/en/simulate/exerciseForm').exerciseFormTexts &
   typeof import('../../../i18n/en/export').exportTexts &

@@ -1,5 +1,5 @@
 /** The closing row of a chapter, and the card while the run rests on it. */
-import { CircleDashed, Crown, TriangleAlert } from 'lucide-react';
+import { CircleDashed, Crown, Split, TriangleAlert } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useId, useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
@@ -9,7 +9,9 @@ import { formatNameList } from '../../../lib/formatNameList';
 import { describeOutcomeRow } from '../../../export/steps/outcomeRows';
 import { explainSoleLeader } from '../../../narration/cluster-status/explainLeadershipStatus';
 import { describeStatus } from '../../../narration/captions/currentCaption';
+import { findElection } from '../../../narration/outcomes/findElection';
 import type { Playhead } from '../../../session/types';
+import { Button } from '../../components/Button';
 import { usePhraseFormatter } from '../../lib/translateCaptions';
 import { useApp } from '../../state/context/appContext';
 import { GlossaryText } from '../glossary/GlossaryText';
@@ -41,7 +43,7 @@ export function OutcomeContent({ event, us }: Playhead): ReactNode {
   );
 }
 
-export function OutcomeCard(): ReactNode {
+export function OutcomeCard(props: { onShowEndings: (() => void) | undefined }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const say = usePhraseFormatter(session.algorithm);
@@ -55,6 +57,17 @@ export function OutcomeCard(): ReactNode {
     <section className="step-card" aria-labelledby={titleId}>
       <header>
         <h3 id={titleId}>{t('steps.outcome')}</h3>
+        {props.onShowEndings &&
+          findElection(session, session.playhead).cost.electionMessages > 0 && (
+            <Button
+              className="steps__endings"
+              variant="outlined"
+              icon={Split}
+              onPress={props.onShowEndings}
+            >
+              {t('steps.endings')}
+            </Button>
+          )}
       </header>
       <p className="step-card__caption">
         <GlossaryText text={say(explainSoleLeader(session) ?? describeStatus(session).phrase)} />

@@ -10,6 +10,9 @@ interface RowDiagramProps {
   /** Below this height, the run has not been played yet. Null if it has been played to the end. */
   readonly fadesFrom: number | null;
   readonly picked: number | null;
+  /** True if only the arrows in `children` should stand out. */
+  readonly fadesArrows: boolean;
+  readonly children?: ReactNode;
   readonly onOpenMessage: (sent: number, anchor: Element) => void;
 }
 
@@ -30,9 +33,11 @@ export const RowDiagram = memo(function RowDiagram(props: RowDiagramProps): Reac
       viewBox={`0 0 ${width} ${height}`}
       style={{ width: width * scale, height: height * scale, maskImage }}
       aria-hidden
+      data-fades-arrows={props.fadesArrows || undefined}
       onClick={openMessage}
     >
       <StepDiagram layout={layout} picked={picked} />
+      {props.children}
     </svg>
   );
 });

@@ -3,6 +3,7 @@ import { LocateFixed } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
+import { useStore } from 'zustand';
 import { findLastFault, isStep } from '../../../narration/steps/stepRows';
 import type { StepRow } from '../../../narration/steps/stepRows';
 import { formatStepTime } from '../../../narration/steps/rowLabels';
@@ -10,7 +11,9 @@ import { describeRow, formatRow } from '../../../narration/steps/rowText';
 import { findStepAt } from '../../../narration/steps/stepList';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
-import { describeLastStep } from '../caption/chapterEnd';
+import { describeLastStep, isAtOutcome } from '../caption/chapterEnd';
+import { EndingMarks } from '../endings/EndingMarks';
+import { endingsStore, findChoice } from '../endings/endingsStore';
 import { EditFaultButton } from './EditFaultButton';
 import { MessageLegend } from './MessageLegend';
 import { RowDiagram } from './RowDiagram';
@@ -63,11 +66,18 @@ export function StepFigure({
   const sheet = useRef<HTMLDivElement>(null);
   const navigation = useRowNavigation(until);
   const { shown, rows, currentKey, activeKey, isFollowing } = navigation;
-  const { boxes, layout } = useDiagramLayout(sheet, shown, focusEvent);
+  const { boxes, layout, placed } = useDiagramLayout(sheet, shown, focusEvent);
+  const sweep = useStore(endingsStore, ({ listed }) => listed);
+  const marksAll = sweep !== null && findChoice(session) === undefined;
+  // The letters are on the election's rows, and not at its outcome.
+  const firstMarked =
+    marksAll && activeKey === currentKey && isAtOutcome(app)
+      ? rows.find((row) => isStep(row) && row.first > sweep.original.from.event)
+      : undefined;
   const { topKey, onScroll } = useRowScrolling(scroller, {
     boxes,
     currentKey,
-    followedKey: isFollowing ? activeKey : null,
+    followedKey: isFollowing ? (firstMarked ? getRowKey(firstMarked) : activeKey) : null,
     onUserScroll: navigation.onUserScroll,
   });
   const hasFlights = shown.messages.some(({ endedBy }) => endedBy < 0 || endedBy >= until);
@@ -99,8 +109,11 @@ export function StepFigure({
                 fadesLater && rows.some((row) => isLater(row, session.playhead)) ? played : null
               }
               picked={picked}
+              fadesArrows={marksAll}
               onOpenMessage={onOpenMessage}
-            />
+            >
+              {sweep && placed?.[0] && <EndingMarks sweep={sweep} layout={layout} rows={placed} />}
+            </RowDiagram>
           )}
           {rows.map((row) => {
             const box = boxes?.byKey.get(getRowKey(row));

@@ -12,9 +12,11 @@ import { findStepEvent } from '../../../narration/steps/stepEvents';
 import { cutStep, findStepAt } from '../../../narration/steps/stepList';
 import type { RunStep } from '../../../narration/steps/stepList';
 import { Button } from '../../components/Button';
+import { createLazyComponent } from '../../components/createLazyComponent';
+import { LazyBoundary } from '../../components/LazyBoundary';
 import { useApp, useSessionTick, useGuide } from '../../state/context/appContext';
 import type { App } from '../../state/context/appContext';
-import { NO_STEP_FILTER, getStepOptions } from '../../state/stores/stepsStore';
+import { NO_STEP_FILTER, getStepOptions, requestStepsFocus } from '../../state/stores/stepsStore';
 import { isAtOutcome } from '../caption/chapterEnd';
 import { CommentCard } from '../comments/CommentCard';
 import { reachLastCommand } from '../fault-editor/editFaults';
@@ -27,11 +29,16 @@ import { NodeHeads } from './NodeHeads';
 import { OutcomeCard } from './OutcomeContent';
 import { StepFigure } from './StepFigure';
 import { StepFilterBar } from './StepFilterBar';
+import { useEndings } from './useEndings';
 import { useRequestedFocus } from './useRequestedFocus';
 import '../../../styles/stepDiagram.css';
 import './steps.css';
 
 registerUiTranslations(stepsTexts);
+
+const LazyEndingsList = createLazyComponent(
+  async () => (await import('../endings/EndingsList')).EndingsList,
+);
 
 /** Returns the event on the card and its step. During playback and at the end of a round, the card passes over routine events. */
 function useFocus(until: number): { readonly event: number | null; readonly step: RunStep | null } {
@@ -81,6 +88,11 @@ export function StepsPanel(): ReactNode {
   const { event, step } = useFocus(until);
   const [isFilterOpen, setFilterOpen] = useState(filter !== NO_STEP_FILTER);
   const root = useRequestedFocus();
+  const endings = useEndings();
+  const closeEndings = (): void => {
+    endings.close();
+    requestStepsFocus(stores.steps);
+  };
   const [showsRules, setShowsRules] = useState(false);
   const [opened, setOpened] = useState<(OpenMessage & { readonly revision: number }) | null>(null);
   const message = opened?.revision === session.revision ? opened : null;
@@ -136,13 +148,17 @@ export function StepsPanel(): ReactNode {
         />
       )}
       {(isEditing || !isPresented) && (
-        <div className="steps__card">
+        <div className="steps__card" data-endings={(endings.isOpen && !isEditing) || undefined}>
           {editedCommand !== null ? (
             <FaultCard edited={editedCommand} />
           ) : editedComment !== null ? (
             <CommentCard key={JSON.stringify(editedComment)} edited={editedComment} />
+          ) : endings.isOpen ? (
+            <LazyBoundary>
+              <LazyEndingsList onClose={closeEndings} />
+            </LazyBoundary>
           ) : isAtOutcome(app) ? (
-            <OutcomeCard />
+            <OutcomeCard onShowEndings={endings.open} />
           ) : (
             <StepCard
               event={event}

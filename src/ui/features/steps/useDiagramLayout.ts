@@ -11,10 +11,11 @@ import { useRowBoxes } from './useRowBoxes';
 import type { RowBoxes } from './useRowBoxes';
 import type { ShownRows } from './useRowWindow';
 
-/** Both are null until the rows have been measured. */
+/** The boxes and the layout are null until the rows have been measured. */
 interface MeasuredDiagram {
   readonly boxes: RowBoxes | null;
   readonly layout: StepDiagramLayout | null;
+  readonly placed?: readonly PlacedRow[];
 }
 
 export function useDiagramLayout(
@@ -45,6 +46,6 @@ export function useDiagramLayout(
       return box ? [{ ...row, ...box, events, y: (box.top + box.bottom) / 2 }] : [];
     });
     const options = { ...drawn.options, width: boxes.width, height: boxes.height };
-    return { boxes, layout: layoutStepDiagram(drawn.run, placed, drawn.messages, options) };
+    return { boxes, placed, layout: layoutStepDiagram(drawn.run, placed, drawn.messages, options) };
   }, [measured]);
 }

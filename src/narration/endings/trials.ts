@@ -1,0 +1,171 @@
+/** Finds the election to vary, lists the faults that can matter in it, and runs it with one of them. */
+import type { Algorithm, Command, Micros, NodeId } from '../../engine/protocol';
+import { findBelievedLeader, isUpAfter } from '../../measure/beliefs';
+import { readResult } from '../../measure/electionResult';
+import type { MeasuredElection } from '../../measure/elections';
+import { measureRun } from '../../measure/measureAtPlayhead';
+import type { RunRange, StatusChange } from '../../measure/statusHistory';
+import { countChanges } from '../../measure/statusHistory';
+import { omitKeys } from '../../scenario/editing/scenarioKeys';
+import type { Scenario } from '../../scenario/types';
+import { branchRun } from '../../session/commands/branchRun';
+import { createManualCommand } from '../../session/commands/commandLog';
+import { sortCommands } from '../../session/commands/editCommands';
+import { createSession } from '../../session/createSession';
+import type { Playhead, RunView, Session } from '../../session/types';
+import { computeOutcome } from '../outcomes/computeOutcome';
+import { findElection } from '../outcomes/findElection';
+import { findOutcomeOver } from '../outcomes/findOutcomes';
+
+/** How a run ends. Its cost counts from the start of the original election. */
+export interface Trial extends MeasuredElection {
+  /** The changes of status in the election, after the one that held at its start. */
+  readonly statusChanges: readonly StatusChange[];
+  /** The nodes that declared themselves the leader, in order. */
+  readonly claimants: readonly NodeId[];
+  /** The live nodes that do not follow the leader in the end. */
+  readonly unaware: readonly NodeId[];
+}
+
+/** One more fault, which comes right after the first `events` events of the original run. */
+export interface Fault {
+  readonly command: Command;
+  readonly events: number;
+  /** The index of the lost message. */
+  readonly sent?: number;
+}
+
+const EVENTS_PER_SLICE = 200;
+
+/** Trials need no property checks, which would take most of their time. */
+export const createCopy = (scenario: Scenario, algorithm: Algorithm): Session =>
+  createSession(scenario, algorithm, 0, () => []);
+
+function* seek(run: Session, { event, us }: Playhead): Generator<void, void> {
+  while (!run.computeTo(us, EVENTS_PER_SLICE)) yield;
+  run.seekEvent(event);
+  run.advanceTo(us, 0);
+}
+
+/**
+ * Returns the run up to the outcome of the election at `position`, without later commands and without a
+ * time limit. If no node has had to vote there, a scripted fault may still start an election.
+ */
+export function* cutAfterElection(
+  whole: Scenario,
+  algorithm: Algorithm,
+  position: Playhead,
+): Generator<void, { readonly scenario: Scenario; readonly from: Playhead } | null> {
+  const run = createCopy(omitKeys(whole, 'untilMs'), algorithm);
+  yield* seek(run, position);
+  const passed = findOutcomeOver(run, position.event);
+  let election = passed ? findElection(run, passed) : yield* computeOutcome(run);
+  while (election.cost.electionMessages === 0) {
+    const { event } = election.to;
+    const later = run.commands.filter(({ outcome }) => (outcome?.event ?? event) >= event);
+    const us = Math.min(...later.map((one) => one.us));
+    if (us === Infinity || us < election.to.us) return null;
+    yield* seek(run, { event, us });
+    run.seekUs(us);
+    if (run.playhead.event <= event) return null;
+    election = yield* computeOutcome(run);
+  }
+  yield* seek(run, election.to);
+  const { scenario, playhead } = branchRun(run);
+  // A branch would also turn failure detection on, which would be a second change.
+  const commands = scenario.commands!.slice(0, election.to.event - playhead.event || Infinity);
+  return { scenario: { ...scenario, commands }, from: election.from };
+}
+
+export const addFault = (commands: readonly Command[] = [], fault?: Fault): readonly Command[] =>
+  fault === undefined ? commands : sortCommands([...commands, fault.command]);
+
+/** Replaces the commands after `from`, and plays past the last of them. */
+export function* startTrial(
+  run: Session,
+  commands: readonly Command[],
+  from: Playhead,
+): Generator<void, void> {
+  yield* seek(run, from);
+  run.forgetFrom(from);
+  run.amend(commands);
+  const lastUs = Math.max(from.us, ...run.commands.map(({ us }) => us));
+  while (!run.computeTo(lastUs, EVENTS_PER_SLICE)) yield;
+  run.seekUs(lastUs);
+}
+
+export function* finishTrial(run: Session, from: Playhead): Generator<void, Trial> {
+  return measureTrial(run, { ...(yield* computeOutcome(run)), from });
+}
+
+/** Measures up to the time `us`, which is several times faster than to search the steps for an outcome. */
+export function* previewTrial(run: Session, from: Playhead, us: Micros): Generator<void, Trial> {
+  while (!run.computeTo(us, EVENTS_PER_SLICE)) yield;
+  const to = { event: run.trace.countAt(us), us };
+  const trial = measureTrial(run, { from, to, result: readResult(run, to.event) });
+  // Otherwise, a search would read all these steps in one slice.
+  run.forgetFrom(run.playhead);
+  return trial;
+}
+
+function measureTrial(run: RunView, { from, to, result }: Omit<MeasuredElection, 'cost'>): Trial {
+  const { statusChanges: all, selfBeliefs, world } = run;
+  const isUnaware = (id: NodeId): boolean =>
+    result.kind === 'leader' &&
+    isUpAfter(run, id, to.event) &&
+    findBelievedLeader(run, id, to.event) !== result.leader;
+  return {
+    from,
+    to,
+    result,
+    cost: measureRun(run, from, to),
+    statusChanges: all.slice(
+      Math.max(0, countChanges(all, from.event) - 1),
+      countChanges(all, to.event),
+    ),
+    claimants: selfBeliefs
+      .filter(({ fromUs }) => fromUs >= from.us && fromUs <= to.us)
+      .map(({ node }) => node),
+    unaware: world.candidates.filter(isUnaware),
+  };
+}
+
+function createFault(
+  { trace }: RunView,
+  events: number,
+  action: Parameters<typeof createManualCommand>[0],
+): Fault {
+  const us = trace.timeUs(events - 1);
+  return { events, command: createManualCommand(action, us, events - trace.countAt(us - 1)) };
+}
+
+/** Loses each election message that was delivered. */
+export function listLosses(run: RunView, { from, to }: RunRange): readonly Fault[] {
+  const { trace } = run;
+  const losses: Fault[] = [];
+  const end = trace.countSendsBefore(to.event);
+  for (let sent = trace.countSendsBefore(from.event); sent < end; sent++) {
+    const { name: message, type, sentBy, endedBy, fate } = trace.sent(sent);
+    if (trace.isElectionMessage(sent) && fate === 'delivered' && endedBy < to.event)
+      losses.push({ ...createFault(run, sentBy + 1, { do: 'drop', message, type }), sent });
+  }
+  return losses;
+}
+
+/**
+ * A crash has the same effect anywhere between two events of its node, so one crash after each of them
+ * covers every moment before the event `end`.
+ */
+export function listCrashes(
+  run: RunView,
+  node: NodeId,
+  { event: first }: Playhead,
+  end: number,
+): readonly Fault[] {
+  const actor = run.world.ids.indexOf(node);
+  const crashes: Fault[] = [];
+  for (let event = first; event < end; event++)
+    if ((event === first || run.trace.actorOf(event) === actor) && isUpAfter(run, node, event + 1))
+      crashes.push(createFault(run, event + 1, { do: 'crash', node }));
+  return crashes;
+}

@@ -1,0 +1,128 @@
+/** Lists what one more fault would have done to the election. Choosing a row shows that run. */
+import { ArrowLeft, X } from 'lucide-react';
+import type { ReactNode } from 'react';
+import { useEffect, useId, useRef } from 'react';
+import { useTranslation } from 'react-i18next';
+import { endingsTexts } from '../../../i18n/en/endings';
+import { registerUiTranslations } from '../../../i18n/initTranslations';
+import type { Ending } from '../../../narration/endings/findEndings';
+import { MAX_RUNS, getHarm } from '../../../narration/endings/findEndings';
+import { holdsMessages } from '../../../session/moves/playedMoves';
+import { Button } from '../../components/Button';
+import { useApp } from '../../state/context/appContext';
+import { TextWithNames } from '../glossary/TextWithNames';
+import { chooseEnding, restoreOriginal } from './chooseEnding';
+import { EndingBar, EndingResult } from './EndingResult';
+import type { Sweep } from './endingsStore';
+import { findChoice, getLetter, isAlarming } from './endingsStore';
+import { useSweep } from './useSweep';
+import './endings.css';
+
+registerUiTranslations(endingsTexts);
+
+interface EndingsListProps {
+  readonly onChoose?: (() => void) | undefined;
+  /** Adds a button that closes the list. */
+  readonly onClose?: () => void;
+}
+
+function Notes({ sweep: { rows, counts, original } }: { readonly sweep: Sweep }): ReactNode {
+  const { t } = useTranslation();
+  const { presentation } = useApp().session.algorithm;
+  const { harmless, unlisted, untried } = counts;
+  const hasLoss = rows.some(({ sent }) => sent !== undefined);
+  const key = hasLoss || unlisted + untried > 0 ? 'endings.harmless' : 'endings.allHarmless';
+  const notes = [
+    hasLoss && presentation.assumesNoLoss && t('endings.assumption'),
+    unlisted > 0 && t('endings.unlisted', { count: unlisted }),
+    harmless > 0 &&
+      t(original.result.kind === 'leader' ? key : 'endings.unchanged', { count: harmless }),
+    untried > 0 && t('endings.untried', { max: MAX_RUNS, count: untried }),
+  ];
+  return <p className="endings__note">{notes.filter(Boolean).join(' ')}</p>;
+}
+
+function Rows({ sweep, onChoose }: EndingsListProps & { readonly sweep: Sweep }): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  const { original, rows } = sweep;
+  const chosen = findChoice(app.session)?.ending;
+  const choose = (ending: Ending): void => {
+    chooseEnding(app, sweep, ending);
+    onChoose?.();
+  };
+  return (
+    <ul className="endings__rows">
+      <li>
+        <button
+          type="button"
+          className="endings__row"
+          data-original
+          aria-current={chosen === undefined}
+          onClick={() => restoreOriginal(app)}
+        >
+          {chosen && <ArrowLeft size="1.1em" aria-hidden />}
+          <span className="endings__cause">
+            {t(chosen ? 'endings.back' : 'endings.original')}
+            <span className="visually-hidden">. </span>
+          </span>
+          <EndingBar trial={original} endings={sweep} />
+          <EndingResult trial={original} harm={getHarm(original, original)} />
+        </button>
+      </li>
+      {rows.map((ending, at) => (
+        <li key={getLetter(at)}>
+          <button
+            type="button"
+            className="endings__row"
+            data-alarm={isAlarming(ending) || undefined}
+            aria-current={ending === chosen}
+            onClick={() => choose(ending)}
+          >
+            <b className="endings__letter">{getLetter(at)}</b>{' '}
+            <span className="endings__cause">
+              <TextWithNames text={ending.cause} />{' '}
+              {ending.messages.length > 1 && (
+                <small>{t('endings.similar', { count: ending.messages.length - 1 })}</small>
+              )}
+              <span className="visually-hidden">. </span>
+            </span>
+            <EndingBar trial={ending.trial} endings={sweep} />
+            <EndingResult trial={ending.trial} harm={ending.harm} />
+          </button>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+export function EndingsList({ onChoose, onClose }: EndingsListProps): ReactNode {
+  const { t } = useTranslation();
+  const { session } = useApp();
+  const titleId = useId();
+  const root = useRef<HTMLElement>(null);
+  const found = useSweep();
+  const sweep = found === 'none' ? null : found;
+  // The button that opened the list is gone, and a branch renders the list anew.
+  useEffect(() => {
+    if (document.activeElement !== document.body) return;
+    const current = root.current?.querySelector<HTMLElement>('[aria-current=true]');
+    (current ?? root.current)?.focus({ preventScroll: true });
+  }, []);
+  return (
+    <section ref={root} className="endings" tabIndex={-1} aria-labelledby={titleId}>
+      <header>
+        <h3 id={titleId}>{t('endings.title')}</h3>
+        <p role="status" data-has-rows={sweep !== null}>
+          {found === null && t('endings.trying')}
+          {found === 'none' && t(holdsMessages(session) ? 'endings.held' : 'endings.none')}
+          {sweep && t('endings.tried', { count: sweep.counts.tried })}{' '}
+          {sweep?.rows[0] && t('endings.choose')}
+        </p>
+        {onClose && <Button label={t('endings.close')} icon={X} iconSize={16} onPress={onClose} />}
+      </header>
+      {sweep && <Rows sweep={sweep} onChoose={onChoose} />}
+      {sweep && <Notes sweep={sweep} />}
+    </section>
+  );
+}
