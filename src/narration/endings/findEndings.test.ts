@@ -10,7 +10,7 @@ import { findElection } from '../outcomes/findElection';
 import { listOutcomes } from '../outcomes/findOutcomes';
 import type { Endings } from './findEndings';
 import { MAX_ENDINGS, MAX_RUNS, findEndings } from './findEndings';
-import { addFault } from './trials';
+import { addFault, listLosses } from './trials';
 
 const MAIN = {
   bully: { algorithm: 'bully' },
@@ -76,6 +76,24 @@ describe.each(Object.entries(MAIN))('%s', (name, setup) => {
       );
       if (name === 'raft' || name === 'chubby') expect(cost.twoActiveLeadersMs).toBe(0);
     }
+  });
+
+  it('leaves out only losses that do no harm', async () => {
+    const shown = await openFailover(setup, '3');
+    const endings = sweep(shown)!;
+    const { scenario, original, rows, counts } = endings;
+    shown.seekUs(original.to.us);
+    const listed = rows.flatMap(({ messages }) => messages);
+    const others = listLosses(shown, original).filter(({ sent }) => !listed.includes(sent!));
+    let harmless = 0;
+    for (const loss of others) {
+      const run = await play(endings, addFault(scenario.commands, loss), original.to);
+      const { cost, result } = findElection(run, run.playhead);
+      expect(cost.twoActiveLeadersMs).toBe(0);
+      expect(result).toEqual(original.result);
+      if (cost.outageMs <= original.cost.outageMs + run.delayUs.max / 500) harmless++;
+    }
+    expect(harmless).toBe(counts.harmless);
   });
 
   it.each(SEEDS)('ends a crash at a random time as its case says, with seed %s', async (seed) => {

@@ -145,9 +145,11 @@ export function listLosses(run: RunView, { from, to }: RunRange): readonly Fault
   const losses: Fault[] = [];
   const end = trace.countSendsBefore(to.event);
   for (let sent = trace.countSendsBefore(from.event); sent < end; sent++) {
-    const { name: message, type, sentBy, endedBy, fate } = trace.sent(sent);
+    const { name: message, type, sentBy, sentUs, endedBy, fate } = trace.sent(sent);
+    // The drop waits for the other events of the instant, so that it divides no step.
+    const events = trace.countAt(sentUs) <= endedBy ? trace.countAt(sentUs) : sentBy + 1;
     if (trace.isElectionMessage(sent) && fate === 'delivered' && endedBy < to.event)
-      losses.push({ ...createFault(run, sentBy + 1, { do: 'drop', message, type }), sent });
+      losses.push({ ...createFault(run, events, { do: 'drop', message, type }), sent });
   }
   return losses;
 }

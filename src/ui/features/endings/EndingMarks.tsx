@@ -2,6 +2,7 @@
 import type { ReactNode } from 'react';
 import type { PlacedRow, StepDiagramLayout } from '../../../drawing/steps/diagramTypes';
 import type { Point } from '../../../drawing/types';
+import { groupBy } from '../../../lib/collections/groupBy';
 import type { Ending } from '../../../narration/endings/findEndings';
 import { Arrow } from '../../../render/steps/StepDiagram';
 import { useApp } from '../../state/context/appContext';
@@ -17,17 +18,18 @@ interface EndingMarksProps {
 }
 
 export function EndingMarks({ sweep, layout, rows }: EndingMarksProps): ReactNode {
-  const chosen = findChoice(useApp().session)?.ending;
+  const { session } = useApp();
+  const chosen = findChoice(session)?.ending;
   const getY = (event: number): number => {
     const row = rows.find(({ until }) => until > event);
     return row === undefined ? layout.height : event < row.first ? row.top : row.y;
   };
   const placed: Point[] = [];
-  const findCovered = ({ x, y }: Point): Point | undefined =>
-    placed.find((one) => Math.abs(one.x - x) < SIZE + 2 && Math.abs(one.y - y) < SIZE + 2);
   /** A letter that would cover another one moves below it. */
   const renderLetter = (letter: string, point: Point): ReactNode => {
-    const covered = findCovered(point);
+    const covered = placed.find(
+      ({ x, y }) => Math.max(Math.abs(x - point.x), Math.abs(y - point.y)) < SIZE + 2,
+    );
     if (covered) return renderLetter(letter, { x: point.x, y: covered.y + SIZE + 3 });
     placed.push(point);
     return (
@@ -55,9 +57,9 @@ export function EndingMarks({ sweep, layout, rows }: EndingMarksProps): ReactNod
       layout.arrows.filter((arrow) => arrow.sent === sent),
     );
   const renderLoss = (ending: Ending, letter: string): ReactNode =>
-    listArrows(ending).map(({ sent, middle }, at) => (
-      <g key={sent}>{(at === 0 || !findCovered(middle)) && renderLetter(letter, middle)}</g>
-    ));
+    [...groupBy(listArrows(ending), ({ sent }) => session.trace.sent(sent).sentBy)].map(
+      ([event, fan]) => <g key={event}>{renderLetter(letter, fan[0]!.middle)}</g>,
+    );
   const renderLayer = (render: (ending: Ending, letter: string) => ReactNode): ReactNode =>
     sweep.rows.map(
       (ending, at) =>
