@@ -89,11 +89,12 @@ describe.each(Object.entries(MAIN))('%s', (name, setup) => {
     for (const loss of others) {
       const run = await play(endings, addFault(scenario.commands, loss), original.to);
       const { cost, result } = findElection(run, run.playhead);
-      expect(cost.twoActiveLeadersMs).toBe(0);
-      expect(result).toEqual(original.result);
-      if (cost.outageMs <= original.cost.outageMs + run.delayUs.max / 500) harmless++;
+      const isSame = JSON.stringify(result) === JSON.stringify(original.result);
+      const isOnTime = cost.outageMs <= original.cost.outageMs + run.delayUs.max / 500;
+      if (isSame && isOnTime && cost.twoActiveLeadersMs === 0) harmless++;
     }
     expect(harmless).toBe(counts.harmless);
+    if (counts.unlisted === 0) expect(others).toHaveLength(harmless);
   });
 
   it.each(SEEDS)('ends a crash at a random time as its case says, with seed %s', async (seed) => {

@@ -12,6 +12,7 @@ import { branchRun } from '../../session/commands/branchRun';
 import { createManualCommand } from '../../session/commands/commandLog';
 import { sortCommands } from '../../session/commands/editCommands';
 import { createSession } from '../../session/createSession';
+import { getSettleUs } from '../../session/settleTime';
 import type { Playhead, RunView, Session } from '../../session/types';
 import { computeOutcome } from '../outcomes/computeOutcome';
 import { findElection } from '../outcomes/findElection';
@@ -36,6 +37,8 @@ export interface Fault {
 }
 
 const EVENTS_PER_SLICE = 200;
+/** A bad outcome is followed for this many times the time to settle. */
+const PATIENCE = 8;
 
 /** Trials need no property checks, which would take most of their time. */
 export const createCopy = (scenario: Scenario, algorithm: Algorithm): Session =>
@@ -94,7 +97,16 @@ export function* startTrial(
   run.seekUs(lastUs);
 }
 
+/** A cluster can rest without a leader until a long timeout starts another attempt, so that outcome is not yet the ending. */
 export function* finishTrial(run: Session, from: Playhead): Generator<void, Trial> {
+  const election = yield* computeOutcome(run);
+  const trial = measureTrial(run, { ...election, from });
+  if (trial.result.kind === 'leader' && trial.unaware.length === 0) return trial;
+  while (!run.computeTo(trial.to.us + PATIENCE * getSettleUs(run), EVENTS_PER_SLICE)) yield;
+  const change = run.statusChanges.at(-1);
+  if (change === undefined || change.event < trial.to.event || trial.result.kind === 'unstable')
+    return trial;
+  run.seekEvent(change.event + 1);
   return measureTrial(run, { ...(yield* computeOutcome(run)), from });
 }
 
