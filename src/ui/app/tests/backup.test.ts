@@ -24,14 +24,16 @@ const toItems = (values: Record<string, unknown>): Items =>
 const draft = (seen: object, comment: string): string =>
   `${JSON.stringify({ form: 1, title: 'Demo', atMs: Date.UTC(2026, 4, 15, 12), seen })}\n${JSON.stringify({ name: 'Demo', comment })}`;
 
-it('names a program or marks that cannot be read', () => {
+it('names a program, a demo or marks that cannot be read', () => {
   const version = { id: 'homework x', releasedId: 'homework x', isUnique: true, parts: [] };
   const items = toItems({
     'program.1': '{"name":"ring.js","sour',
+    'scenario.1': '{"form":1,"title":"Demo","at',
     'marks.homework x': '[{"name":"Ada',
     gradedVersions: [{ ...version, title: 'Sheet 2' }],
   });
   expect(nameItem('program.1', items)).toBe('ring.js');
+  expect(nameItem('scenario.1', items)).toBe('Demo');
   expect(nameItem('marks.homework x', items)).toBe('Sheet 2');
 });
 

@@ -58,7 +58,7 @@ export function createBrowserDraftStorage(
     lifetime: 'browser',
     backup: {
       kind,
-      name: (text, id) => parseEntry(id, text!)?.header.title ?? id,
+      name: (text, id) => parseEntry(id, text!)!.header.title,
       combine: (own, offered) => combineDrafts(own!, offered!, rename),
     },
   });
