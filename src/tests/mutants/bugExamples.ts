@@ -102,6 +102,24 @@ export const BUG_EXAMPLES: { readonly [bug: string]: BugExample } = {
     LED_BY_N1,
   ),
   'no-step-down': raft(/does not step down/, 3, [cut(1, 'n1', 'n3'), timeout(10, 'n3')], LED_BY_N1),
+  'cuts-log-without-conflict': raft(
+    /n2 deletes its entries from index 2 onward, although none conflicts/,
+    3,
+    [
+      split(1, 'n3'),
+      put(12, 'n1'),
+      { atMs: 13, do: 'delay', message: 'n1>n2#2', byMs: 20 },
+      put(14, 'n1'),
+      split(38, 'n1'),
+      timeout(39, 'n2'),
+    ],
+    { ...LED_BY_N1, network: { delayMs: 5 } },
+  ),
+  'heartbeat-clears-vote': raft(/n2 follows n1, and forgets that it has voted in term 1/, 3, [
+    cut(1, 'n1', 'n3'),
+    timeout(1, 'n1'),
+    timeout(14, 'n3'),
+  ]),
   'coordinator-not-announced': bully(/notifies no other node/, 3, [crash(500, 'n3')]),
   'no-coordinator-timeout': bully(
     /with no timeout/,

@@ -86,3 +86,21 @@ it.each(Object.entries(BUG_EXAMPLES))(
     expect(falseClaims).toEqual([]);
   },
 );
+
+it('a follower that cuts its log elects a candidate without a committed entry', async () => {
+  const deliver = (message: string) => ({ do: 'deliver', message });
+  const moves = [
+    { do: 'hold' },
+    ...['1', '2'].map((value) => ({ do: 'request', node: 'n1', op: { put: ['x', value] } })),
+    ...['n1>n2#3', 'n2>n1#2', 'n1>n2#2', 'n1>n3#2'].map(deliver),
+    { do: 'timeout', node: 'n3', timer: 'election' },
+    ...['n3>n2#1', 'n2>n3#1'].map(deliver),
+  ];
+  const commands = moves.map((move, at) => ({ atMs: 40 + at, ...move }));
+  const scenario = { algorithm: 'raft', nodes: 3, initial: { leader: 'n1' }, commands };
+  const findVerdict = async (more: object): Promise<string | undefined> =>
+    (await runScenarioDocument({ ...scenario, ...more })).findings().find(({ id }) => id === 'R4')
+      ?.verdict;
+  expect(await findVerdict({ bug: 'cuts-log-without-conflict' })).toBe('bug');
+  expect(await findVerdict({})).toBe('holds');
+});

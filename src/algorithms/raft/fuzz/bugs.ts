@@ -14,10 +14,20 @@ import {
   wrapMessageHandler,
 } from '../../../fuzz/mutation/mutationHelpers';
 import { getOwnProperty } from '../../../lib/collections/getOwnProperty';
+import { truncateList } from '../../../lib/collections/persistentList';
 import { getCaptionValues, rules } from '../presentation/rules';
-import { getLastIndex, getLastTerm, getTermAt, isUpToDate } from '../protocol/log';
+import { updateMembersFromLog } from '../protocol/configuration';
+import {
+  countMatchingEntries,
+  getLastIndex,
+  getLastTerm,
+  getTermAt,
+  isUpToDate,
+} from '../protocol/log';
 import type {
+  AppendEntries,
   AppendEntriesReply,
+  Ctx,
   RaftParams,
   RaftState,
   RequestVote,
@@ -53,7 +63,7 @@ const defineBug = createBugFactory<RaftState, RaftParams>({
   annotations,
 });
 
-const { C1, RV4, RVR2, RVR3, T1 } = rules;
+const { AE3, AE5, C1, RV4, RVR2, RVR3, T1 } = rules;
 const TWO_LEADERS = { property: 'R1', consequence: 'Two leaders in one term' };
 const OVERWRITABLE_LOG_TEXTS = {
   'var.log': 'The log entries, each with its index, command and term.',
@@ -391,6 +401,98 @@ export const noStepDown = defineBug({
   present: () => ({ electedBy: () => null }),
 });
 
+export const cutsLogWithoutConflict = defineBug({
+  id: 'cuts-log-without-conflict',
+  question: 'What if a follower cuts its log without checking for a conflict?',
+  explanation:
+    'A follower replaces the rest of its log with the entries in AppendEntries. A delayed message can then delete entries that it has already acknowledged.',
+  changedRule:
+    'If AppendEntries passes the check: append the entries you lack. [-Only if one conflicts (same index, different term), first delete yours and all after it-][+Always delete all entries after them+].',
+  prevention:
+    'A follower deletes entries only from a conflict onward. An old message conflicts with nothing, so a committed entry stays on a majority.',
+  property: 'R4',
+  consequence: 'A committed entry is lost',
+  mutate: wrapMessageHandler('AppendEntries', (handle) => (state, m, ctx) => {
+    const s = castLayerState<RaftState>(state);
+    const { prevIndex, entries } = m as AppendEntries;
+    const last = Math.max(prevIndex + entries.length, s.stable.snapshot?.index ?? 0);
+    const AE4 = (isRejected: boolean, values: Parameters<typeof ctx.when>[2]): boolean => {
+      const { log } = s.stable;
+      if (ctx.when('AE4', isRejected, values)) return true;
+      // The correct handler cuts the log at a conflict.
+      const isHeld = countMatchingEntries(log, prevIndex, entries) === entries.length;
+      if (!isHeld || getLastIndex(log) <= last) return false;
+      ctx.when('AE5', true, { first: last + 1, last });
+      s.stable.log = truncateList(log, last);
+      updateMembersFromLog(s, last + 1, [], ctx as unknown as Ctx);
+      ctx.persist();
+      return false;
+    };
+    handle(s, m, overrideConditions(ctx, 'when', { AE4 }));
+  }),
+  changes: {
+    AE3: {
+      caption: {
+        ...AE3.caption,
+        held: '{{node, Node}} already has {{entries}} from {{from, node}}.',
+      },
+    },
+    AE5: {
+      if: 'an existing entry conflicts with the new ones, or follows them',
+      lines: ['replace all entries after prevIndex, even without a conflict'],
+      row: { cut: 'cut[s|] [its log|their logs] without a conflict' },
+      caption: {
+        ...AE5.caption,
+        cut: "{{node, Node}} deletes its entries from index {{first}} onward, although none conflicts with {{from, node}}'s message.",
+      },
+      getValues: (context) =>
+        Number(context.values['first']) > Number(context.values['last'])
+          ? { what: 'cut' }
+          : AE5.getValues(context),
+    },
+  },
+  texts: OVERWRITABLE_LOG_TEXTS,
+});
+
+export const heartbeatClearsVote = defineBug({
+  id: 'heartbeat-clears-vote',
+  question: 'What if a heartbeat clears the vote?',
+  explanation:
+    'A follower forgets its vote when it hears from the leader. A slower candidate of the same term can then get that vote too.',
+  changedRule:
+    'On Heartbeat (AppendEntries): become the sender’s follower, [+forget your vote, +]and reset your timer.',
+  prevention:
+    'A server keeps its vote until a later term begins, so it rejects a second candidate in that term. Any two majorities share a server, so only one candidate can win.',
+  ...TWO_LEADERS,
+  mutate: wrapMessageHandler('AppendEntries', (handle) => (state, m, ctx) => {
+    handle(state, m, ctx);
+    const { role, stable } = castLayerState<RaftState>(state);
+    const { term } = m as AppendEntries;
+    if (role === 'leader' || term !== stable.currentTerm || stable.votedFor === null) return;
+    stable.votedFor = null;
+    ctx.persist();
+  }),
+  changes: {
+    AE3: {
+      lines: ['leader := the sender; votedFor := none', 'reset the election timer'],
+      row: { forgets: 'follow[s|] {{from, node}} and forget[s|] [its vote|their votes]' },
+      caption: {
+        ...AE3.caption,
+        forgets:
+          '{{node, Node}} follows {{from, node}}, and forgets that it has voted in term {{term}}.',
+      },
+      getValues: (context) => {
+        const { votedFor, currentTerm } = context.before.stable;
+        const isCleared = votedFor !== null && context.after.stable.votedFor === null;
+        return isCleared && currentTerm === context.message['term']
+          ? { what: 'forgets' }
+          : AE3.getValues(context);
+      },
+    },
+  },
+  texts: { 'var.votedFor': 'The candidate this node voted for, until it hears from a leader.' },
+});
+
 export const bugs = [
   voteNotDurable,
   votesTwice,
@@ -399,4 +501,6 @@ export const bugs = [
   duplicateVoteCounted,
   commitsOldTermEntry,
   noStepDown,
+  cutsLogWithoutConflict,
+  heartbeatClearsVote,
 ];

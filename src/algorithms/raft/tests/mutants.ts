@@ -135,6 +135,18 @@ export const mutants: readonly Mutant[] = [
     bugs.noStepDown.mutate,
   ),
   createMutant(
+    'cuts-log-without-conflict',
+    'A follower deletes the entries after those in AppendEntries, even without a conflict.',
+    ['R4', 'R7', 'R9'],
+    bugs.cutsLogWithoutConflict.mutate,
+  ),
+  createMutant(
+    'heartbeat-clears-vote',
+    'A follower forgets its vote when it hears from the leader.',
+    ['R1', 'R6'],
+    bugs.heartbeatClearsVote.mutate,
+  ),
+  createMutant(
     'term-not-adopted',
     "A voter does not adopt a candidate's higher term.",
     ['R11', 'liveness'],
