@@ -16,6 +16,9 @@ export const scenarioEditTexts = {
     '{{count}} faults named removed nodes, and now name others. Check them in Steps.',
   'ids.staleComments_one': '{{count}} comment mentions a former ID. Check it in Steps.',
   'ids.staleComments_other': '{{count}} comments mention former IDs. Check them in Steps.',
+  'ids.idlePartition':
+    'The partition at {{ms}} ms no longer separates any nodes. Check it in Steps.',
+  'ids.leftOut': 'Left out with this number of nodes: {{faults}}.',
   'ids.keptExercise': 'The exercise has the new IDs. Check who has crashed and who starts.',
   'ids.editExercise': 'Edit exercise',
   'ids.lostStart': 'The initial state and the settings for individual nodes were not carried over.',

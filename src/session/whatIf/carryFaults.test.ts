@@ -1,4 +1,8 @@
-/** Tests that carried faults keep their meaning. The checks read the resulting runs, not the carry's own phases. */
+/**
+ * Tests that carried faults keep their meaning. The checks read the resulting runs, not the carry's own phases.
+ *
+ * @module-tag full
+ */
 import { describe, expect, it } from 'vitest';
 import type { Command, NodeId } from '../../engine/protocol';
 import { getStatusAfter } from '../../measure/statusHistory';
@@ -231,6 +235,21 @@ describe('groups', () => {
     );
     expect(commands.map(count)).toEqual([12, 12]);
     expect(after.world.ids.every((id) => after.world.node(id).up)).toBe(true);
+  });
+
+  it('restart a node that took the place of a lost member', async () => {
+    const crash = { do: 'crash', node: ['n1', 'n2', 'n5'] };
+    for (const node of ['n1', 'n2']) {
+      const { after, leftOut } = await carryAt100(3, crash, { do: 'restart', node });
+      expect(leftOut).toEqual([]);
+      expect(finish(computeOutcome(after)).result.kind).toBe('leader');
+    }
+  });
+
+  it.each([3, 12])('cut the links from all others to one of %i nodes', async (nodes) => {
+    const cut = { do: 'cut', from: ['n2', 'n3', 'n4', 'n5'], to: 'n1', oneWay: true };
+    const { from, to } = (await carryAt100(nodes, cut)).commands[0] as Command & { do: 'cut' };
+    expect([to, new Set(from)]).toEqual(['n1', new Set(getCandidateIds(nodes).slice(1))]);
   });
 
   it('leave no majority if the partition had none', async () => {

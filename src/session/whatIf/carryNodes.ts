@@ -5,6 +5,7 @@ import { findTargetLeader } from '../../engine/nodes/nodeRoles';
 import type { Command, NodeId } from '../../engine/protocol';
 import { hasPrimary } from '../../measure/clusterStatus';
 import { mapNodesInCommands } from '../../scenario/editing/mapNodes';
+import { mapEntries } from '../../scenario/editing/nodeMappers';
 import { listByRank } from '../../scenario/exercise/resizeExercise';
 import { getNodeRole } from '../commands/faultIntent';
 import type { Outlook } from './outlook';
@@ -37,7 +38,8 @@ const listOthers = (outlook: Outlook, targets: readonly NodeId[]): NodeId[] =>
 /** A majority stays one, and so does a minority, which keeps its size unless it must grow with the others. */
 function resizeGroup(size: number, from: number, to: number, grows: boolean): number {
   const share = Math.round((size * to) / from);
-  if (2 * size > from) return size === from ? to : Math.min(to - 1, Math.max(share, (to >> 1) + 1));
+  if (2 * size > from && from - size <= 1) return to - (from - size);
+  if (2 * size > from) return Math.max(Math.min(share, to - 1), (to >> 1) + 1);
   const most = (2 * size === from ? to : to - 1) >> 1;
   return Math.max(1, Math.min(most, grows || 2 * size === from ? share : size));
 }
@@ -87,11 +89,13 @@ export function carryNodes(
     );
     const size = resizeGroup(voters.length, world.candidates.length, candidates.length, grows);
     const resized = [...new Set([...own!, ...spare])].slice(0, isAll ? undefined : size);
-    // A repair of one member also repairs its share of the added nodes.
+    // A repair of one member also repairs its share of the added nodes, or a node that took its place.
     for (const [at, id] of resized.slice(own!.length).entries()) {
       const member = voters.at(-1 - (at % voters.length))!;
       known.set(member, [...(known.get(member) ?? []), ...(free.includes(id) ? take(id) : [id])]);
     }
+    for (const id of voters)
+      if (!known.get(id)?.some((one) => resized.includes(one))) known.set(id, resized.slice(-1));
     return [...resized, ...others!];
   };
   if (command.do === 'partition') {
@@ -107,9 +111,20 @@ export function carryNodes(
       ? null
       : { ...command, groups: [...carried, ['rest']] };
   }
-  const { node: targets, ...others } = command as Command & { node?: string | string[] };
-  const nodes = targets && carryGroup([targets].flat(), false);
-  const [carried] = mapNodesInCommands([others as Command], (id) => carryNode(id)[0]);
-  if (carried === undefined || nodes?.length === 0) return null;
-  return { ...carried, ...(nodes && { node: nodes.length === 1 ? nodes[0] : nodes }) } as Command;
+  // A single target chooses its counterpart before a group takes the remaining nodes.
+  const lists = Object.entries(command)
+    .filter(([key]) => ['node', 'from', 'to'].includes(key))
+    .map(([key, targets]) => [key, [targets as NodeId].flat()] as const)
+    .sort(([, a], [, b]) => a.length - b.length)
+    .map(([key, targets]) => [key, carryGroup(targets, false)] as const);
+  const others = mapEntries(command, (key, value) => [
+    key,
+    lists.some(([one]) => one === key) ? undefined : value,
+  ]);
+  const [carried] = mapNodesInCommands([others], (id) => carryNode(id)[0]);
+  if (carried === undefined || lists.some(([, nodes]) => nodes.length === 0)) return null;
+  return {
+    ...carried,
+    ...Object.fromEntries(lists.map(([key, nodes]) => [key, nodes.length > 1 ? nodes : nodes[0]])),
+  };
 }

@@ -297,6 +297,22 @@ describe('a reopened scenario', () => {
   });
 });
 
+describe('the nodes menu, in a run that is not saved', () => {
+  it('carries the faults over, and names those that it leaves out', async () => {
+    const { app } = await openTab('#scenario=bully/answerer-dies');
+    const resize = async (nodes: number): Promise<unknown[]> => {
+      app.controls.edit({ nodes });
+      await expect.poll(() => app.session.world.ids).toHaveLength(nodes);
+      return app.session.commands.map(({ command }) => 'node' in command && command.node);
+    };
+    expect(await resize(9)).toEqual(['n9', 'n7', 'n8']);
+    expect(listNotices()).toEqual(['notice.leftScenario']);
+    await resize(2);
+    await settle();
+    expect(listNotices()).toContain('ids.leftOut');
+  });
+});
+
 describe('an edit of a saved scenario', () => {
   it('keeps the later faults when one is inserted', async () => {
     const { app } = await saveDemo();
@@ -327,6 +343,24 @@ describe('an edit of a saved scenario', () => {
       expect(readSaved()).toEqual([before]);
     },
   );
+
+  it('names a partition that fewer nodes leave without effect', async () => {
+    const { app } = await saveDemo();
+    app.session.seekUs(3_000_000);
+    app.controls.act({
+      do: 'partition',
+      groups: [
+        ['42', '99'],
+        ['7', '12', '23'],
+      ],
+    });
+    app.controls.edit({ nodes: 4 });
+    await settle();
+    expect(listNotices()).not.toContain('ids.idlePartition');
+    app.controls.edit({ nodes: 3 });
+    await settle();
+    expect(listNotices()).toContain('ids.idlePartition');
+  });
 
   it('is refused if a fault cannot fit the nodes', async () => {
     const { app } = await saveDemo();

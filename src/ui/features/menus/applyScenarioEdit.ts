@@ -21,6 +21,16 @@ import { planNodeIds } from '../../../scenario/editing/planNodeIds';
 const isPaused = ({ stores, session }: App): boolean =>
   !stores.player.getState().playing && !isAtRunEnd(session) && !isExercise(session.scenario);
 
+/** Lists the times of the partitions that have all nodes on one side. */
+const listIdlePartitions = ({ nodes, commands = [] }: Scenario): readonly string[] =>
+  commands.flatMap((command) => {
+    if (command.do !== 'partition') return [];
+    const hasAll = (side: readonly string[]): boolean =>
+      getCandidateIds(nodes).every((id) => side.includes(id));
+    const isIdle = String(command.groups) === 'rest' || command.groups.some(hasAll);
+    return isIdle ? [command.atMs].flat().join('–') : [];
+  });
+
 /** `openForm` opens the exercise form once the run has its new nodes. */
 export async function openNodeIdsPlan(
   origin: App,
@@ -52,6 +62,9 @@ export async function openNodeIdsPlan(
   else if (lostCommands > 0) notify('ids.lostCommands', lostCommands);
   if (movedCommands > 0) notify('ids.movedCommands', movedCommands);
   if (staleComments > 0) notify('ids.staleComments', staleComments);
+  for (const ms of listIdlePartitions(scenario))
+    if (!listIdlePartitions(before).includes(ms))
+      showNotice({ key: 'ids.idlePartition', values: { ms }, tone: 'info', way });
 }
 
 async function resizeOwnWork(app: App, before: Scenario, count: number): Promise<void> {
@@ -75,12 +88,21 @@ export async function applyScenarioEdit(app: App, change: ScenarioEdit): Promise
   const isSameRun = algorithm === undefined && (nodes === undefined || before.timing === undefined);
   const isOwnWork = isSameRun && session.isOwnWork;
   if (isOwnWork && nodes !== undefined) return resizeOwnWork(app, before, nodes);
-  const edited = await editScenarioAndTopology(before, change);
+  const carried =
+    nodes !== undefined && !isExercise(before) && (before.commands ?? before.initial)
+      ? await (
+          await import('./carryToNodeCount')
+        ).carryToNodeCount(before, session.algorithm, nodes)
+      : null;
+  const edited = carried?.scenario ?? (await editScenarioAndTopology(before, change));
   const after = isOwnWork ? keepOwnWork(before, edited) : edited;
   await runAccess.openScenario(after, algorithm === undefined ? 'firstLeader' : 'start', {
     cause: 'revise',
     // A new seed asks to watch the same setup again.
     staysPaused: change.seed === undefined && isPaused(app),
   });
-  notifyOfScenarioEdit(before, after);
+  if (carried === null) return notifyOfScenarioEdit(before, after);
+  notifyScenarioTitleRemoved(before, after);
+  const values = { faults: carried.leftOut.map(({ text }) => text).join('; ') };
+  if (values.faults) showNotice({ key: 'ids.leftOut', values, tone: 'info', way: null });
 }
