@@ -122,6 +122,15 @@ test('the panels, toolbars and menus have no violations', FULL, async ({ page })
   await expectNoAxeViolations(page, 'fault editor');
 });
 
+test('What if? and its caption have no violations', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const whatIf = new WhatIfPage(conclave);
+  await whatIf.openAfterFailover();
+  await whatIf.slider('OK timeout').press('Home');
+  await expect(conclave.caption).toContainText('Two leaders');
+  await expectNoAxeViolations(page, 'a changed run');
+});
+
 test('the dialogs and the embedded view have no violations', FULL, async ({ page }) => {
   const conclave = await openRaftRun(page, 'election');
   const share = new SharePage(conclave);

@@ -1,8 +1,9 @@
-/** Tests the "What if?" dialog, the marks on a run with a bug, and the comparison with the correct algorithm. */
+/** Tests the "What if?" panel, the marks on a run with a bug, and the comparison with the correct algorithm. */
 import { ConclavePage } from '../support/conclavePageObject';
 import { WhatIfPage } from '../support/counterexamplePageObject';
 import { ModesPage } from '../support/modesPageObject';
 import { StepCard } from '../support/panelPageObjects';
+import { PresentationPage } from '../support/presentationPageObject';
 import { FULL, expect, test } from '../support/playwrightFixtures';
 import { findFirstMatchingMoment } from '../support/runMomentShareLinks';
 
@@ -56,3 +57,31 @@ test(
     await expect(whatIf.banner).toHaveCount(0);
   },
 );
+
+test('a drag is one undo step, and in Present goes on into a branch', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  const whatIf = new WhatIfPage(conclave);
+  const dragToEnd = async (): Promise<void> => {
+    const { x, y, width, height } = (await whatIf.slider('Nodes').boundingBox())!;
+    await page.mouse.move(x + width / 2, y + height / 2);
+    await page.mouse.down();
+    await expect(conclave.caption).toContainText(/1\d nodes: /);
+    await page.mouse.move(x + width, y + height / 2);
+    await expect(conclave.caption).toContainText(/^5 nodes: n4 leads .* 20 nodes: n19 leads/);
+    await page.mouse.up();
+  };
+  await whatIf.openAfterFailover();
+  await expect(conclave.dialog).toContainText('The same fault: the leader crashes');
+  await dragToEnd();
+  await expect(whatIf.slider('Nodes')).toHaveAttribute('aria-valuetext', '20, originally 5');
+  await page.keyboard.press('u');
+  await expect(conclave.nodes).toHaveCount(5);
+  await page.keyboard.press('Escape');
+
+  await new PresentationPage(conclave).enter();
+  await page.keyboard.press('i');
+  await dragToEnd();
+  await page.keyboard.press('Backspace');
+  await expect(conclave.nodes).toHaveCount(5);
+  await expect(conclave.dialog).toHaveCount(0);
+});

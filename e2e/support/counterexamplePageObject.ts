@@ -1,6 +1,7 @@
-/** The page objects for What if? switches, the search for a counterexample, and its explanation. */
+/** The page objects for What if?, the search for a counterexample, and its explanation. */
 import type { Locator } from 'playwright/test';
 import type { ConclavePage } from './conclavePageObject';
+import { findFirstMatchingMoment } from './runMomentShareLinks';
 
 export class WhatIfPage {
   /** The banner above a run with a bug. */
@@ -11,6 +12,7 @@ export class WhatIfPage {
   readonly addedLines: Locator;
   readonly removedLines: Locator;
   readonly firstCheck: Locator;
+  readonly algorithms: Locator;
 
   constructor(readonly conclave: ConclavePage) {
     const { page } = conclave;
@@ -20,6 +22,27 @@ export class WhatIfPage {
     this.addedLines = page.getByRole('insertion');
     this.removedLines = page.getByRole('deletion');
     this.firstCheck = conclave.details.locator('.check').first();
+    this.algorithms = conclave.dialog.getByRole('group', { name: 'Algorithm' }).getByRole('button');
+  }
+
+  slider(name: string): Locator {
+    return this.conclave.dialog.getByRole('slider', { name });
+  }
+
+  /** Opens the panel on five Bully nodes that have replaced their crashed leader. */
+  async openAfterFailover(): Promise<void> {
+    const { fragment } = await findFirstMatchingMoment(
+      {
+        v: 2,
+        algorithm: 'bully',
+        nodes: 5,
+        initial: { leader: 'n5' },
+        commands: [{ atMs: 500, do: 'crash', node: 'n5' }],
+      },
+      ({ us }) => us > 1_500_000,
+    );
+    await this.conclave.open(fragment);
+    await this.conclave.chooseFromMenu('What if?');
   }
 
   async openSwitch(question: string): Promise<void> {
@@ -30,6 +53,8 @@ export class WhatIfPage {
   async switchOn(question: string): Promise<void> {
     await this.openSwitch(question);
     await this.conclave.button(`Switch on ${question}`).click();
+    await this.conclave.button(`Switch off ${question}`).waitFor();
+    await this.conclave.closeDialog();
   }
 
   async findCounterexample(question: string): Promise<void> {

@@ -8,7 +8,7 @@ import {
 } from '../../src/ui/app/testing/modeWalkMaterial';
 import { ComparisonPage } from './comparisonPageObject';
 import { ConclavePage } from './conclavePageObject';
-import { ExplanationPanel } from './counterexamplePageObject';
+import { ExplanationPanel, WhatIfPage } from './counterexamplePageObject';
 import { HeldMessages } from './faultsPageObject';
 import { findMomentInClusterState } from './findMomentInClusterState';
 import { FirstScreen, PANEL_NAMES } from './firstScreenPageObject';
@@ -107,6 +107,19 @@ export const GRID_TOURS: Readonly<Record<string, Tour>> = {
     await conclave.page.keyboard.press('Shift+L');
     await expect(new LessonEditorPage(conclave).saveAndShare).toBeVisible();
     await show('lesson editor');
+  },
+
+  async 'What if?'(conclave, show) {
+    const whatIf = new WhatIfPage(conclave);
+    await whatIf.openAfterFailover();
+    await whatIf.slider('OK timeout').press('Home');
+    await expect(conclave.caption).toContainText('Two leaders');
+    await show('changed');
+    await new PresentationPage(conclave).enter();
+    await conclave.page.keyboard.press('i');
+    await whatIf.slider('Nodes').press('ArrowRight');
+    await expect(conclave.caption).toContainText('6 nodes');
+    await show('presented');
   },
 
   async exercise(conclave, show) {

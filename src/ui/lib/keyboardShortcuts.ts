@@ -99,8 +99,10 @@ export function shouldIgnoreShortcut(press: KeyPress): boolean {
   if (press.defaultPrevented || press.isComposing) return true;
   if (press.key === 'Escape')
     return press.isFocusWithin('[role=dialog], [role=alertdialog], dialog');
+  // Such a panel has no text field, and its sliders leave Page Up and Page Down to a remote.
+  if (press.isFocusWithin('[data-shares-keys] input')) return /^(Arrow|Home|End)/.test(press.key);
   if (
-    press.isFocusWithin('[role=dialog], [role=alertdialog], dialog') ||
+    press.isFocusWithin('[role=dialog]:not([data-shares-keys]), [role=alertdialog], dialog') ||
     press.isFocusWithin(INPUT_SELECTOR)
   )
     return true;

@@ -76,7 +76,8 @@ export function LessonPanelSlot(): ReactNode {
   const app = useApp();
   const { stores } = app;
   const { t } = useTranslation();
-  const isCovered = useStore(stores.view, ({ panel }) => panel !== null);
+  const hasDetails = useStore(stores.view, ({ panel }) => panel !== null);
+  const isCovered = useIsSidePanelOpen() || hasDetails;
   const isShown = useStore(getLessonStore(app), isLessonPanelOpen);
   const isEditing = useStore(getLessonStore(app), isEditingLesson);
   if (!isShown) return null;

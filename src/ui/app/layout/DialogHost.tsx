@@ -53,7 +53,12 @@ export function DialogHost({ open, isSidePanel }: DialogHostProps): ReactNode {
       <ExportNotices key={open} />
     </>
   );
-  if (isSidePanel) return <SidePanel label={title}>{renderContent}</SidePanel>;
+  if (isSidePanel)
+    return (
+      <SidePanel label={title} sharesKeys={open === 'whatIf'}>
+        {renderContent}
+      </SidePanel>
+    );
   return (
     <Dialog
       className={`dialog--${Content === DIALOG_CONTENTS.exercise ? 'exercise' : open}`}

@@ -1,6 +1,7 @@
 /** The top bar, the current page and the open dialog. Each section has its own error boundary. */
 import { CircleQuestionMark } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { Fragment } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { pageStore } from '../../state/stores/globalUiStore';
@@ -118,7 +119,7 @@ function ShownPage({ id, topBar }: { readonly id: AppId; readonly topBar: ReactN
             ) : grid === 'code' ? (
               <CodePageSlot />
             ) : (
-              <RunPage key={id} state={state} layout={layout} />
+              <RunPage id={id} state={state} layout={layout} />
             )}
           </div>
         </div>
@@ -153,14 +154,16 @@ function IndexPage({ view }: { readonly view: IndexView }): ReactNode {
 }
 
 interface RunPageProps {
+  readonly id: AppId;
   readonly state: PageState;
   readonly layout: PageLayout;
 }
 
 /** Fills the grid's slots with a single cluster, or with the error page if a link or file could not be opened. */
-function RunPage({ state: { scene, isPresenting }, layout }: RunPageProps): ReactNode {
+function RunPage({ id, state: { scene, isPresenting }, layout }: RunPageProps): ReactNode {
   const isQuiz = useIsQuizOpen();
   const loadError = useStore(pageStore, (state) => state.loadError);
+  const isWhatIf = useStore(pageStore, ({ dialog }) => dialog === 'whatIf');
   const messages = useStore(useApp().stores.view, (state) => state.messages);
   return (
     <div
@@ -172,11 +175,11 @@ function RunPage({ state: { scene, isPresenting }, layout }: RunPageProps): Reac
       data-present={isPresenting}
     >
       {loadError === null && (
-        <SectionBoundary name="toolbar">
+        <SectionBoundary key={`toolbar ${id}`} name="toolbar">
           <RunToolbar />
         </SectionBoundary>
       )}
-      <main className="page__main">
+      <main key={`main ${id}`} className="page__main">
         {scene?.hasReplay ? (
           <LazyBoundary>
             <LazyPuzzleReplay />
@@ -193,21 +196,24 @@ function RunPage({ state: { scene, isPresenting }, layout }: RunPageProps): Reac
       {loadError === null && (
         <>
           <div className="page__side">
-            {!isQuiz && <LessonPanelSlot />}
-            {isQuiz ? <QuizDock /> : <DetailsPanelDock />}
-            <OpenDialog isSidePanel />
+            <Fragment key={id}>
+              {!isQuiz && <LessonPanelSlot />}
+              {isQuiz ? <QuizDock /> : <DetailsPanelDock />}
+            </Fragment>
+            {/* A drag in What if? goes on while it opens a branch. */}
+            <OpenDialog key={isWhatIf ? '' : `dialog ${id}`} isSidePanel />
             <ErrorBoundary fallback={() => null}>
               <ToastNotices isInPanel={layout.notices === 'panel'} />
             </ErrorBoundary>
           </div>
-          <Playback>
+          <Playback key={id}>
             <QuizTab />
             {!isQuiz && <StepsButton />}
             {!isQuiz && <DetailsPanelTab />}
           </Playback>
         </>
       )}
-      <PresentationControls />
+      <PresentationControls key={id} />
     </div>
   );
 }

@@ -79,6 +79,7 @@ function BackToLessonButton(): ReactNode {
   const returnToLesson = (): void => {
     getLessonStore(app).setState({ isExploring: false });
     app.stores.view.setState({ panel: null });
+    pageStore.setState({ dialog: null });
   };
   return (
     <Button

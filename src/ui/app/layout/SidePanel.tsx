@@ -8,11 +8,13 @@ import { pageStore } from '../../state/stores/globalUiStore';
 
 interface Props {
   readonly label: string;
+  /** True if the page's shortcuts and a remote also work while the focus is in the panel. */
+  readonly sharesKeys: boolean;
   /** Receives the function that closes the panel and returns the focus. */
   readonly children: (close: () => void) => ReactNode;
 }
 
-export function SidePanel({ label, children }: Props): ReactNode {
+export function SidePanel({ label, sharesKeys, children }: Props): ReactNode {
   const { stores } = useApp();
   const panel = useRef<HTMLDivElement>(null);
   const [opener] = useState(document.activeElement);
@@ -36,6 +38,7 @@ export function SidePanel({ label, children }: Props): ReactNode {
         className="dialog__body"
         role="dialog"
         aria-label={label}
+        data-shares-keys={sharesKeys || undefined}
         tabIndex={-1}
         onKeyDown={({ key, defaultPrevented }) => key === 'Escape' && !defaultPrevented && close()}
       >

@@ -46,6 +46,7 @@ it.each<[Given, string]>([
     { ...EXPLORED, panel: 'steps' },
     'steps-phone steps-phone steps-short explore-steps explore-steps',
   ],
+  [{ ...EXPLORED, panel: 'form' }, 'form-phone form-phone form form form'],
   [{ isPresenting: true }, 'present present present present present'],
   [
     { ...SLIDE, scene: { kind: 'brief-slide' } },

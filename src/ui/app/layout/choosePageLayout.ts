@@ -96,7 +96,8 @@ function chooseGrid(state: PageState): Grid {
   // On a phone, an explored run takes the place of its lesson.
   if (isPhone) return panel === 'lesson' ? 'run' : `${panel}-phone`;
   if (panel === 'steps' && isShort) return 'steps-short';
-  if (activity === 'explore') return panel === 'steps' ? 'explore-steps' : 'explore';
+  if (activity === 'explore' && panel !== 'form')
+    return panel === 'steps' ? 'explore-steps' : 'explore';
   return panel === 'lesson' ? 'form' : panel;
 }
 

@@ -21,6 +21,7 @@ export const loaders = {
   exams: () => import('../../pages/teach/worksheets/ExamDialogs'),
   charts: () => import('../../features/export/exportCharts'),
   breakIt: () => import('../../pages/simulate/find-bugs/BreakItDialog'),
+  whatIf: () => import('../../features/what-if/WhatIfPanel'),
   compare: loadComparisonPage,
 };
 
@@ -42,7 +43,7 @@ function createLazyDialog<Name extends string>(
 const { otherDialogs } = loaders;
 const loadProgressDialogs = () => import('../../pages/learn/study/ProgressDialogs');
 const ExerciseDialog = createLazyDialog(loaders.exercise, 'ExerciseDialog');
-const WhatIfDialog = createLazyComponent(async () => (await otherDialogs()).WhatIfDialog);
+const WhatIfPanel = createLazyComponent(async () => (await loaders.whatIf()).WhatIfPanel);
 const UnappliedCodeWarning = createLazyDialog(loadProgramEditor, 'UnappliedCodeWarning');
 const ShareDialogWithOpener = createLazyComponent(async () => {
   const [{ ShareDialog }, opener] = await Promise.all([loaders.share(), loadFileOpener()]);
@@ -85,7 +86,7 @@ export const DIALOG_CONTENTS: Readonly<Record<DialogId, ComponentType>> = {
   editExample: ExerciseDialog,
   share: ShareDialogWithOpener,
   compare: createLazyDialog(otherDialogs, 'CompareDialog'),
-  whatIf: () => <WhatIfDialog onFindCounterexample={loadAndSearchWithBug} />,
+  whatIf: () => <WhatIfPanel onFindCounterexample={loadAndSearchWithBug} />,
   breakIt: createLazyDialog(loaders.breakIt, 'BreakItDialog'),
   promises: createLazyDialog(loaders.compare, 'GuaranteesDialog'),
   keys: createLazyDialog(otherDialogs, 'ShortcutsDialog'),

@@ -12,7 +12,6 @@ export { resumeExperiments } from '../../features/experiments/openedRun';
 export { GlossaryDialog } from '../../features/glossary/GlossaryDialog';
 export { ScenarioDescription } from '../../features/inspector/overview/ScenarioDescription';
 export { ShortcutsDialog } from '../../features/help/ShortcutsDialog';
-export { WhatIfDialog } from '../../pages/simulate/find-bugs/WhatIfDialog';
 export { AboutConclaveDialog } from './AboutConclaveDialog';
 
 registerUiTranslations(compareTexts);

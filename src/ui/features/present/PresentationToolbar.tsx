@@ -64,7 +64,7 @@ export function connectPresenterNotes(app: App, id: string, isBlocked: boolean):
 function handleClickerKey(app: App, click: ClickerAction): boolean {
   const { stores } = app;
   const { moving } = stores.tool.getState();
-  if (pageStore.getState().dialog !== null) return false;
+  if ((pageStore.getState().dialog ?? 'whatIf') !== 'whatIf') return false;
   if (click === 'dark' && !pageStore.getState().singleKeys) return false;
   // While a node is being moved, the arrow keys and Enter control that instead.
   const isFree = moving === null;

@@ -50,7 +50,10 @@ export function listenForClickerKeys(handler: (click: ClickerAction) => boolean)
     if (click === undefined || altKey || ctrlKey || metaKey || event.defaultPrevented) return;
     if (event.shiftKey && key !== 'F5') return;
     const element = target instanceof Element && target !== document.body ? target : null;
-    if (element?.closest(KEY_CONSUMER_SELECTOR)) return;
+    // Such a panel keeps only the arrow keys of its sliders.
+    const isShared = element?.closest('[data-shares-keys]');
+    const isSliding = element?.matches('input') && key.startsWith('Arrow');
+    if (isShared ? isSliding : element?.closest(KEY_CONSUMER_SELECTOR)) return;
     if (element !== null && isTabbing && FOCUS_NAVIGATION_KEYS.test(key)) return;
     if (!handler(click)) return;
     event.preventDefault();

@@ -11,6 +11,7 @@ import {
   revertScenarioViewSettings,
 } from '../stores/scenarioViewSettings';
 import { getShownApp } from '../context/currentMode';
+import { pageStore } from '../stores/globalUiStore';
 import { resetModeState } from '../modes/resetUiState';
 
 /** The fragment last read or written for a session's run. A stored run is updated under it. */
@@ -35,7 +36,10 @@ export function replaceRun(app: App, run: Run, cause: OpenCause, at?: number): v
   if (cause === 'open') revertScenarioViewSettings(stores, session.scenario.view);
   const { seenBy: seen } = stores.view.getState();
   const { candidates } = session.world;
+  const { dialog } = pageStore.getState();
   mode.send({ type: 'openRun', scenario, cause });
+  // What if? follows the run into its branch.
+  if (dialog === 'whatIf' && app === app.router.apps.branch) pageStore.setState({ dialog });
   session.open(scenario, algorithm, at);
   session.savedAs = savedAs;
   if (run.savedAs) run.savedAs.firstRunId = session.runId;

@@ -2,18 +2,19 @@
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, it } from 'vitest';
 import { createStore } from 'zustand';
-import { initialPageTexts } from '../../../../i18n/en/initialPage';
-import { whatIfTexts } from '../../../../i18n/en/simulate/whatIf';
-import { initTranslations } from '../../../../i18n/initTranslations';
-import { narrationTexts } from '../../../../narration/narrationTexts';
-import { openScenarioDocument } from '../../../../session/testing/runScenarioDocument';
-import type { App } from '../../../state/context/appContext';
-import { AppContext } from '../../../state/context/appContext';
-import { createRunStores } from '../../../state/stores/createRunStores';
-import { runGuide } from '../../../state/guides/runGuide';
+import { initialPageTexts } from '../../../i18n/en/initialPage';
+import { whatIfTexts } from '../../../i18n/en/simulate/whatIf';
+import { initTranslations, registerUiTranslations } from '../../../i18n/initTranslations';
+import { narrationTexts } from '../../../narration/narrationTexts';
+import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
+import type { App } from '../../state/context/appContext';
+import { AppContext } from '../../state/context/appContext';
+import { createRunStores } from '../../state/stores/createRunStores';
+import { runGuide } from '../../state/guides/runGuide';
+import { RuleSwitches } from './RuleSwitches';
 
 initTranslations(initialPageTexts, narrationTexts);
-const { WhatIfDialog } = await import('./WhatIfDialog');
+registerUiTranslations(whatIfTexts);
 
 it.each([
   [0, true],
@@ -32,7 +33,7 @@ it.each([
   };
   const markup = renderToStaticMarkup(
     <AppContext value={app as unknown as App}>
-      <WhatIfDialog onFindCounterexample={() => {}} />
+      <RuleSwitches onSwitch={() => {}} onSearch={() => {}} />
     </AppContext>,
   );
   expect(markup.includes(whatIfTexts['whatIf.loading'])).toBe(hasSwitches);
