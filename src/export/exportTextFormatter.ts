@@ -2,7 +2,7 @@
 import type { TOptions } from 'i18next';
 import { createInstance } from 'i18next';
 import { narrationTexts as narration } from '../narration/narrationTexts';
-import { NARRATION_NAMESPACE, applyLeaderWord, formatPhrase } from '../narration/phraseFormat';
+import { NARRATION_NAMESPACE, formatPhrase, getSharedValues } from '../narration/phraseFormat';
 import type { PhraseFormatter } from '../narration/phraseFormat';
 import type { StageViewOptions } from '../drawing/types';
 import { diagramTexts } from '../i18n/en/diagrams';
@@ -43,22 +43,25 @@ export interface ExportTextFormatter extends TimeFormatter {
 
 /** `lazyTexts` are texts of the algorithm that load separately, such as its vote predictor's. */
 export function createExportTextFormatter(
-  { algorithm: { presentation }, scenario }: Pick<RunView, 'algorithm' | 'scenario'>,
+  run: Pick<RunView, 'algorithm' | 'scenario' | 'nodeWord'>,
   lazyTexts: { readonly [key: string]: string } = {},
 ): ExportTextFormatter {
-  const i18n = createInstance().use(createPlaceholderFormatter(() => getTimeUnit(scenario)));
+  const { algorithm, scenario, nodeWord } = run;
+  const texts = algorithm.presentation.texts.en;
+  const formats = createPlaceholderFormatter(() => getTimeUnit(scenario), nodeWord);
+  const i18n = createInstance().use(formats);
   void i18n.init({
     lng: LANGUAGE,
     resources: {
       [LANGUAGE]: {
         page: UI_TEXTS,
-        face: { ...presentation.texts.en, ...lazyTexts },
-        [NARRATION_NAMESPACE]: applyLeaderWord(narration, presentation.texts.en['leaderWord']),
+        face: { ...texts, ...lazyTexts },
+        [NARRATION_NAMESPACE]: narration,
       },
     },
     keySeparator: false,
     nsSeparator: ':',
-    interpolation: { escapeValue: false },
+    interpolation: { escapeValue: false, defaultVariables: getSharedValues(texts) },
     initAsync: false,
   });
   const createTranslator =

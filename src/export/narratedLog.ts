@@ -39,13 +39,19 @@ export function formatNarratedLog(
   const entries = getKeyEvents(run)
     .all.filter(({ kind, us }) => CLUSTER_EVENTS.has(kind) && us >= fromUs && us <= toUs)
     // Sort each key event (such as an election result) just after the last step that belongs to it.
-    .map(({ until, us, phrase }) => ({ order: until - 0.5, us, text: say(phrase) }));
+    .map(({ until, us, phrase }) => ({
+      order: until - 0.5,
+      us,
+      text: say(phrase),
+      isCaption: false,
+    }));
   const end = run.trace.countAt(toUs);
   for (let event = run.trace.countAt(fromUs - 1); event < end; event++) {
     const output = getProgramOutput(run, event);
     if (!includesRoutine && output.length === 0 && !isNotableEvent(run, event)) continue;
     const texts = [say(describeEvent(run, event)), ...output.map((line) => `  log: ${line}`)];
-    entries.push(...texts.map((text) => ({ order: event, us: run.trace.timeUs(event), text })));
+    const us = run.trace.timeUs(event);
+    entries.push(...texts.map((text, at) => ({ order: event, us, text, isCaption: at === 0 })));
   }
   entries.sort((a, b) => a.us - b.us || a.order - b.order);
   const formatTime = (us: number): string =>
@@ -54,9 +60,10 @@ export function formatNarratedLog(
     ({ order, text }, index) => Number.isInteger(order) || text !== entries[index - 1]?.text,
   );
   const lines = [...groupBy(told, ({ us }) => us)].flatMap(([us, group]) =>
-    mergeRestartCaptions(group.map(({ text }) => text)).map(
-      (text) => `${formatTime(us).padStart(formatTime(toUs).length)}  ${text}`,
-    ),
+    mergeRestartCaptions(
+      group.map(({ text }) => text),
+      (at) => !group[at]!.isCaption,
+    ).map((text) => `${formatTime(us).padStart(formatTime(toUs).length)}  ${text}`),
   );
   const label = formatBugLabel(run);
   return label === '' ? lines : [label, ...lines];

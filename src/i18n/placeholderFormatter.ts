@@ -6,6 +6,7 @@ import { formatPlaceholder } from '../lib/textFormats';
 /** Replaces i18next's own formatter, which ignores the case of a format's name. */
 export function createPlaceholderFormatter(
   getUnit: () => TimeUnit,
+  nodeWord?: string,
 ): Pick<FormatterModule, 'type'> & { readonly format: unknown } {
   return {
     type: 'formatter',
@@ -17,7 +18,7 @@ export function createPlaceholderFormatter(
     ) {
       if (Array.isArray(value)) return new Intl.ListFormat(language).format(value);
       // i18next would drop a placeholder that cannot be filled, which hides the mistake.
-      return formatPlaceholder(value, format, getUnit()) ?? `{{${name}, ${format}}}`;
+      return formatPlaceholder(value, format, getUnit(), nodeWord) ?? `{{${name}, ${format}}}`;
     },
   };
 }

@@ -8,7 +8,7 @@ import { formatNameList } from './formatNameList';
 const BARE_IDS = /^(?:\d+|[a-zA-Z])(?:(?:, | and )[\w-]+)*(?: others)?$/;
 
 /** Puts the noun before an ID or a list of IDs, if they need one. */
-export function formatNode(ids: string | null | undefined, noun: 'node' | 'Node' = 'node'): string {
+export function formatNode(ids: string | null | undefined, noun: string = 'node'): string {
   if (ids === null || ids === undefined) return 'no node';
   return BARE_IDS.test(ids) ? `${noun}${ids.includes(' ') ? 's' : ''} ${ids}` : ids;
 }

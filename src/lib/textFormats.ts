@@ -34,22 +34,24 @@ const roundLikeClock = (ms: number, unit: TimeUnit): number =>
 
 type Value = string | number;
 
-const FORMATS: { readonly [name: string]: (value: Value, unit: TimeUnit) => string } = {
-  node: (ids) => formatNode(String(ids)),
-  /** At the start of a sentence. */
-  Node: (ids) => formatNode(String(ids), 'Node'),
-  duration: (ms, unit) => formatDuration(roundLikeClock(Number(ms), unit), unit),
-  /** Never in seconds: for the end of a range, and for a value that a form takes in milliseconds. */
-  ms: appendTimeUnit,
-};
+const FORMATS: { readonly [name: string]: (value: Value, unit: TimeUnit, noun: string) => string } =
+  {
+    node: (ids, _, noun) => formatNode(String(ids), noun),
+    /** At the start of a sentence. */
+    Node: (ids, _, noun) => formatNode(String(ids), noun.charAt(0).toUpperCase() + noun.slice(1)),
+    duration: (ms, unit) => formatDuration(roundLikeClock(Number(ms), unit), unit),
+    /** Never in seconds: for the end of a range, and for a value that a form takes in milliseconds. */
+    ms: appendTimeUnit,
+  };
 
 /** Returns undefined for a missing value or an unknown format, so that the placeholder stays visible. */
 export function formatPlaceholder(
   value: Value | undefined,
   format: string,
   unit: TimeUnit,
+  nodeWord: string = 'node',
 ): string | undefined {
-  return value === undefined ? value : getOwnProperty(FORMATS, format)?.(value, unit);
+  return value === undefined ? value : getOwnProperty(FORMATS, format)?.(value, unit, nodeWord);
 }
 
 /** Captures a placeholder's name and its format, if it has one. */
@@ -59,9 +61,12 @@ export const PLACEHOLDER = /\{\{\s*(\w+)(?:, (\w+))?\s*\}\}/g;
 export function fillTemplate(
   template: string,
   values: { readonly [name: string]: Value } = {},
+  nodeWord?: string,
 ): string {
   return template.replaceAll(PLACEHOLDER, (all, name: string, format?: string) => {
     const value = values[name];
-    return String((format === undefined ? value : formatPlaceholder(value, format, 'ms')) ?? all);
+    return String(
+      (format === undefined ? value : formatPlaceholder(value, format, 'ms', nodeWord)) ?? all,
+    );
   });
 }

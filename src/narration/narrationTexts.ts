@@ -25,128 +25,138 @@ const violationTexts = {
 const stateTexts = {
   downFromStart: 'The run begins with {{node, node}} down.',
   downFromStartMany: 'The run begins with {{nodes, node}} down.',
-  leaderDownFromStart: 'The run begins after the leader, {{node, node}}, has crashed.',
+  leaderDownFromStart: 'The run begins after the {{leaderWord}}, {{node, node}}, has crashed.',
   leaderDownFromStartMany:
-    'The run begins with {{nodes, node}} down, including the leader, {{leader, node}}.',
+    'The run begins with {{nodes, node}} down, including the {{leaderWord}}, {{leader, node}}.',
   stateAllDown: 'All nodes are down.',
   stateAllDownEligible: 'All eligible nodes are down.',
-  stateAgreed: '{{node, Node}} is the leader{for}, and all nodes agree.',
-  stateAgreedUp: '{{node, Node}} is the leader{for}, and all live nodes agree.',
-  stateAllButOne: '{{node, Node}} is the leader{for}, but {{other, node}} is not following it.',
-  stateAllBut: '{{node, Node}} is the leader{for}, but {{others, node}} are not following it.',
+  stateAgreed: '{{node, Node}} is the {{leaderWord}}{for}, and all nodes agree.',
+  stateAgreedUp: '{{node, Node}} is the {{leaderWord}}{for}, and all live nodes agree.',
+  stateAllButOne:
+    '{{node, Node}} is the {{leaderWord}}{for}, but {{other, node}} is not following it.',
+  stateAllBut:
+    '{{node, Node}} is the {{leaderWord}}{for}, but {{others, node}} are not following it.',
   stateAgreedCut:
-    '{{node, Node}} is the leader{for}, and all live nodes follow it even though some links are down.',
+    '{{node, Node}} is the {{leaderWord}}{for}, and all live nodes follow it even though some links are down.',
   stateApart:
-    '{{node, Node}} is the leader{for}, but {{others, node}} cannot communicate with {{whom, node}}.',
+    '{{node, Node}} is the {{leaderWord}}{for}, but {{others, node}} cannot communicate with {{whom, node}}.',
   stateApartFew:
-    '{{node, Node}} is the leader{for}, but {{others, node}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new leader.',
-  stateAlone: '{{node, Node}} is the leader{for} because it is the only node.',
-  statePausedLeader: 'There is no working leader because {{node, node}} is paused.',
-  leadsBy: '{{node, Node}} is the leader{for} because {{why}}.',
-  leadsFromStart: '{{node, Node}} is the initial leader{for} because {{why}}.',
-  startsLed: '{{node, Node}} is the initial leader.',
+    '{{node, Node}} is the {{leaderWord}}{for}, but {{others, node}} cannot communicate with it. A minority ({{count}} of {{total}}) cannot elect a new {{leaderWord}}.',
+  stateAlone: '{{node, Node}} is the {{leaderWord}}{for} because it is the only node.',
+  statePausedLeader: 'There is no working {{leaderWord}} because {{node, node}} is paused.',
+  leadsBy: '{{node, Node}} is the {{leaderWord}}{for} because {{why}}.',
+  leadsFromStart: '{{node, Node}} is the initial {{leaderWord}}{for} because {{why}}.',
+  startsLed: '{{node, Node}} is the initial {{leaderWord}}.',
   stateMinority:
-    '{{node, Node}} believes it is still the leader{for}, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
-  stateOneWay: '{{node, Node}} believes it is the leader{for}, but it {{links}}.',
+    '{{node, Node}} believes it is still the {{leaderWord}}{for}, but it can reach only {{reached}} of {{total}} nodes (a majority is {{needed}}).',
+  stateOneWay: '{{node, Node}} believes it is the {{leaderWord}}{for}, but it {{links}}.',
   stateLostMajority:
-    '{{node, Node}} believes it is still the leader{for}, but it has lost its majority.',
+    '{{node, Node}} believes it is still the {{leaderWord}}{for}, but it has lost its majority.',
   stateUnbacked:
-    '{{node, Node}} believes it is the leader, but the service does not recognize it, so there is no working leader.',
+    '{{node, Node}} believes it is the {{leaderWord}}, but the service does not recognize it, so there is no working {{leaderWord}}.',
   stateUnserved:
-    'There is no working leader because {{node, node}} cannot reach a server that is serving.',
+    'There is no working {{leaderWord}} because {{node, node}} cannot reach a server that is serving.',
   stateCutOff:
-    '{{node, Node}} believes it is the leader{for}, but it can reach only {{reached}} of {{total}} live nodes.',
-  stateNoPrimary: '{{node, Node}} is the leader, but no client is working as the primary.',
-  stateTwoPrimaries: '{{node, Node}} is the leader, but {{clients, node}} each act as the primary.',
+    '{{node, Node}} believes it is the {{leaderWord}}{for}, but it can reach only {{reached}} of {{total}} live nodes.',
+  stateNoPrimary: '{{node, Node}} is the {{leaderWord}}, but no client is working as the primary.',
+  stateTwoPrimaries:
+    '{{node, Node}} is the {{leaderWord}}, but {{clients, node}} each act as the primary.',
   longOutage:
-    'There has been no working leader for at least {{span, duration}}, after {{count}} attempts.',
+    'There has been no working {{leaderWord}} for at least {{span, duration}}, after {{count}} attempts.',
   stateLapsed:
-    '{{node, Node}} believes it is still the leader, but it has lost its lease, so there is no working leader.',
-  sleeps: '{{node, Node}} believes it is the leader, but it is paused. When it resumes, {{what}}.',
+    '{{node, Node}} believes it is still the {{leaderWord}}, but it has lost its lease, so there is no working {{leaderWord}}.',
+  sleeps:
+    '{{node, Node}} believes it is the {{leaderWord}}, but it is paused. When it resumes, {{what}}.',
   sleepsLed:
-    '{{leader, Node}} is the leader, but {{node, node}} is paused and believes it is still the leader. When {{node, node}} resumes, {{what}}.',
-  hangs: 'There is no leader, and {{node, node}} cannot respond because its disk is stalled.',
+    '{{leader, Node}} is the {{leaderWord}}, but {{node, node}} is paused and believes it is still the {{leaderWord}}. When {{node, node}} resumes, {{what}}.',
+  hangs:
+    'There is no {{leaderWord}}, and {{node, node}} cannot respond because its disk is stalled.',
   hangsSoon:
-    '{{node, Node}} is the leader, but its disk is stalled, so it will block on its next write.',
+    '{{node, Node}} is the {{leaderWord}}, but its disk is stalled, so it will block on its next write.',
   hangsSoonLed:
-    '{{leader, Node}} is the leader. {{node, Node}} has a stalled disk and will block on its next write.',
+    '{{leader, Node}} is the {{leaderWord}}. {{node, Node}} has a stalled disk and will block on its next write.',
   unawareAsks:
-    'There is no leader. {{node, Node}} does not know that it is no longer a voter, and its elections may disrupt the cluster.',
+    'There is no {{leaderWord}}. {{node, Node}} does not know that it is no longer a voter, and its elections may disrupt the cluster.',
   unaware:
-    '{{leader, Node}} is the leader. {{node, Node}} does not know that it is no longer a voter, so it may still start elections.',
+    '{{leader, Node}} is the {{leaderWord}}. {{node, Node}} does not know that it is no longer a voter, so it may still start elections.',
   hangsLed:
-    '{{leader, Node}} is the leader, but {{node, node}} cannot respond because its disk is stalled.',
+    '{{leader, Node}} is the {{leaderWord}}, but {{node, node}} cannot respond because its disk is stalled.',
   stateElected: '{{node, Node}} has been elected{for} and is notifying the other nodes.',
   hasWon:
     '{{node, Node}} has been elected{for} because {{why}}. It is now notifying the other nodes.',
-  stateChoosing: 'There is no leader yet, but an election is in progress. {{how}}',
+  stateChoosing: 'There is no {{leaderWord}} yet, but an election is in progress. {{how}}',
   nodeGroupAll: 'nodes',
   nodeGroupVoters: 'voters',
   nodeGroupServers: 'servers',
   nodeGroupReachable: 'reachable nodes',
   stateUnheard:
-    '{{node, Node}} believes it is the leader{for}, and {{count}} of {{total}} {{among}} agree.',
-  stateUnheardByAll: '{{node, Node}} believes it is the leader{for}, but no other node follows it.',
-  stateCandidate: 'There is no leader yet, but {{nodes, node}} is trying to get elected. {{how}}',
-  stateCandidates: 'There is no leader yet, but {{nodes, node}} are trying to get elected. {{how}}',
+    '{{node, Node}} believes it is the {{leaderWord}}{for}, and {{count}} of {{total}} {{among}} agree.',
+  stateUnheardByAll:
+    '{{node, Node}} believes it is the {{leaderWord}}{for}, but no other node follows it.',
+  stateCandidate:
+    'There is no {{leaderWord}} yet, but {{nodes, node}} is trying to get elected. {{how}}',
+  stateCandidates:
+    'There is no {{leaderWord}} yet, but {{nodes, node}} are trying to get elected. {{how}}',
   undecided: 'The outcome has not been decided yet.',
-  serversDecide: 'The service decides which candidate becomes the leader.',
+  serversDecide: 'The service decides which candidate becomes the {{leaderWord}}.',
   stateSomeBelieve:
-    'There is no leader, but {{nodes, node}} consider {{leader, node}} to be the leader.',
+    'There is no {{leaderWord}}, but {{nodes, node}} consider {{leader, node}} to be the {{leaderWord}}.',
   stateSomeBelieveDown:
-    'There is no leader because {{leader, node}} is down, but {{nodes, node}} still follow it.',
+    'There is no {{leaderWord}} because {{leader, node}} is down, but {{nodes, node}} still follow it.',
   stateOneBelieves:
-    'There is no leader, but {{node, node}} considers {{leader, node}} to be the leader.',
+    'There is no {{leaderWord}}, but {{node, node}} considers {{leader, node}} to be the {{leaderWord}}.',
   stateOneBelievesDown:
-    'There is no leader because {{leader, node}} is down, but {{node, node}} still follows it.',
+    'There is no {{leaderWord}} because {{leader, node}} is down, but {{node, node}} still follows it.',
   newLeaderDown: 'However, {{node, node}} is down.',
-  stateStale: 'There is no leader, but some nodes still follow {{leaders, node}}.',
-  stateLeaderless: 'There is no leader.',
-  stateNobodyAgain: 'There is no leader, and no node has started a new election yet.',
-  stateNobody: 'There is no leader, and no node has started an election yet.',
-  held: "There is no leader, and {{node, node}}'s {{what}} blocks all other candidates for about {{left, duration}} more, unless it is renewed or released.",
+  stateStale: 'There is no {{leaderWord}}, but some nodes still follow {{leaders, node}}.',
+  stateLeaderless: 'There is no {{leaderWord}}.',
+  stateNobodyAgain: 'There is no {{leaderWord}}, and no node has started a new election yet.',
+  stateNobody: 'There is no {{leaderWord}}, and no node has started an election yet.',
+  held: "There is no {{leaderWord}}, and {{node, node}}'s {{what}} blocks all other candidates for about {{left, duration}} more, unless it is renewed or released.",
   heldDown:
-    'There is no leader because {{node, node}} is down, and its {{what}} blocks all other candidates for about {{left, duration}} more.',
+    'There is no {{leaderWord}} because {{node, node}} is down, and its {{what}} blocks all other candidates for about {{left, duration}} more.',
   heldOld:
-    "There is no leader, and {{node, node}}'s old {{what}} blocks all candidates for about {{left, duration}} more. Even {{node, node}} must wait, because it now counts as a new client.",
+    "There is no {{leaderWord}}, and {{node, node}}'s old {{what}} blocks all candidates for about {{left, duration}} more. Even {{node, node}} must wait, because it now counts as a new client.",
   heldBack:
-    'There is no leader, and the {{what}} is unavailable for about {{left, duration}} more in case its previous holder is still working.',
+    'There is no {{leaderWord}}, and the {{what}} is unavailable for about {{left, duration}} more in case its previous holder is still working.',
   leadsApart:
-    '{{node, Node}} still believes that it leads, but it cannot reach {{servers, node}}, so there is no working leader.',
+    '{{node, Node}} still believes that it leads, but it cannot reach {{servers, node}}, so there is no working {{leaderWord}}.',
   leadsApartUntil:
-    '{{node, Node}} still believes that it leads, but it cannot reach {{servers, node}}, so there is no working leader. Without a renewal, it can be replaced in about {{left, duration}}.',
+    '{{node, Node}} still believes that it leads, but it cannot reach {{servers, node}}, so there is no working {{leaderWord}}. Without a renewal, it can be replaced in about {{left, duration}}.',
   leadsFew:
     '{{node, Node}} still holds its lease. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
   leadsFewUntil:
     '{{node, Node}} holds its lease for about {{left, duration}} more. It can reach only {{reached}} of {{total}} nodes but needs {{needed}} to renew it.',
-  turnUntaken: 'There is no leader yet because {{node, node}} has not learned that it has won.',
+  turnUntaken:
+    'There is no {{leaderWord}} yet because {{node, node}} has not learned that it has won.',
   turnOver:
-    'There is no leader because {{node, node}} has stepped down, although the service still lists it as the leader.',
-  serversChoose: 'There is no leader because the servers are still holding their own election.',
+    'There is no {{leaderWord}} because {{node, node}} has stepped down, although the service still lists it as the {{leaderWord}}.',
+  serversChoose:
+    'There is no {{leaderWord}} because the servers are still holding their own election.',
   serversWait:
-    'There is no leader because the servers must first hold their own election. {{node, Node}} is due to start it in about {{left, duration}}.',
+    'There is no {{leaderWord}} because the servers must first hold their own election. {{node, Node}} is due to start it in about {{left, duration}}.',
   serverStarts:
-    'There is no leader because the server, {{node, node}}, has just started and will not be ready for about {{left, duration}} more.',
+    'There is no {{leaderWord}} because the server, {{node, node}}, has just started and will not be ready for about {{left, duration}} more.',
   firstToAsk:
-    'There is no leader yet, and {{node, node}} is due to time out first, within {{left, duration}}.',
+    'There is no {{leaderWord}} yet, and {{node, node}} is due to time out first, within {{left, duration}}.',
   votes:
-    'There is no leader yet because {{node, node}} needs {{needed}} votes and has only {{count}} so far.',
+    'There is no {{leaderWord}} yet because {{node, node}} needs {{needed}} votes and has only {{count}} so far.',
   votesDown:
-    'There is no leader yet because {{node, node}} needs {{needed}} votes and has only {{count}}, with {{others, node}} down.',
+    'There is no {{leaderWord}} yet because {{node, node}} needs {{needed}} votes and has only {{count}}, with {{others, node}} down.',
   votesApart:
-    'There is no leader yet because {{node, node}} needs {{needed}} votes and has only {{count}}. Its requests do not reach {{others, node}}.',
+    'There is no {{leaderWord}} yet because {{node, node}} needs {{needed}} votes and has only {{count}}. Its requests do not reach {{others, node}}.',
   votesDeaf:
-    'There is no leader yet because {{node, node}} needs {{needed}} votes and has only {{count}}. Its requests reach {{others, node}}, but the replies cannot get back.',
+    'There is no {{leaderWord}} yet because {{node, node}} needs {{needed}} votes and has only {{count}}. Its requests reach {{others, node}}, but the replies cannot get back.',
   votesOfEach:
-    'There is no leader yet, and the candidates disagree about the membership. So far, {{counts}}.',
+    'There is no {{leaderWord}} yet, and the candidates disagree about the membership. So far, {{counts}}.',
   votesOfMany:
-    'There is no leader yet because a candidate needs {{needed}} votes, and so far {{counts}}.',
-  stateVacant: 'There is no leader yet.',
+    'There is no {{leaderWord}} yet because a candidate needs {{needed}} votes, and so far {{counts}}.',
+  stateVacant: 'There is no {{leaderWord}} yet.',
   nodeDown: 'down',
   nodeRole: '{{role}}',
   nodeBadge: '{{word}} {{value}}',
-  nodeKnowsNobody: 'no known leader',
-  nodeThinksItLeads: 'believes it is the leader',
+  nodeKnowsNobody: 'no known {{leaderWord}}',
+  nodeThinksItLeads: 'believes it is the {{leaderWord}}',
   nodeFollows: 'follows {{leader, node}}',
   nodePaused: 'paused',
   nodeWriting: 'writing to disk',

@@ -112,6 +112,10 @@ describe('the narration text catalog', () => {
     expect(wanted.filter((key) => narrationTexts[key] === undefined)).toEqual([]);
   });
 
+  it('takes the word for the leader as a value', () => {
+    expect(Object.values(narrationTexts).filter((text) => / leaders?\b/.test(text))).toEqual([]);
+  });
+
   it('has only complete sentences with valid placeholders and no exclamation marks', () => {
     const all = Object.entries(narrationTexts);
     expect(all.filter(([, text]) => text.includes('!'))).toEqual([]);

@@ -26,11 +26,10 @@ export function createNarrationPhrase(
   return { key: `${NARRATION_NAMESPACE}:${key}`, values };
 }
 
-/** Rewords the shared templates for an algorithm that has a `leaderWord` text, such as "master". */
-export function applyLeaderWord(templates: Texts, word: string | undefined): Texts {
-  if (word === undefined) return templates;
-  return mapValues(templates, (text) => text.replaceAll(/ leader(?=s?\b)/g, ` ${word}`));
-}
+/** Returns the values that every shared template can use, from an algorithm's texts. */
+export const getSharedValues = ({ leaderWord = 'leader' }: Texts): PhrasePlaceholderValues => ({
+  leaderWord,
+});
 
 /**
  * A control character that scenario text may not contain, so user text is never mistaken for a

@@ -110,7 +110,8 @@ export interface RuleDefinition<S = object, P = object> {
   readonly row?: ByVariant<string>;
   /**
    * Neighboring events share a step if they have the same action. By default, each `row` is an action of its own.
-   * `acceptValue(v)` also tells them apart by the value `v`. Comments are attached to steps, so a released action must stay.
+   * `acceptValue(v)` also tells them apart by the value `v`. Comments are attached to steps, so events that shared an action must keep sharing one.
+   * An action that begins with `follow`, `yield` or `resign` tells a round's summary that the row already says so.
    */
   readonly action?: ByVariant<string>;
   /**

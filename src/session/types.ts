@@ -24,6 +24,8 @@ export interface RunView extends RecordedRunView {
   readonly scenario: Scenario;
   /** Resolved parameters (microseconds), as handlers read them. */
   readonly params: object;
+  /** Replaces "node" before an ID in captions. A worked solution uses the word of its question. */
+  readonly nodeWord?: string;
   /**
    * The position up to which the run has been computed. All the records below extend to this point.
    */

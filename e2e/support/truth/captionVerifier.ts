@@ -24,8 +24,7 @@ import {
 import { listOutcomes } from '../../../src/narration/outcomes/findOutcomes';
 import { findStepEvent } from '../../../src/narration/steps/stepEvents';
 import { getRunEndUs } from '../../../src/scenario/editing/commandTimeShift';
-import { narrationTexts } from '../../../src/narration/narrationTexts';
-import { applyLeaderWord, formatPhrase } from '../../../src/narration/phraseFormat';
+import { formatPhrase } from '../../../src/narration/phraseFormat';
 import { describeEvent } from '../../../src/narration/captions/stepCaptions';
 import { findWhyRunIsStuck } from '../../../src/narration/cluster-status/stuckClusterDetection';
 import type { CaptionChecker } from '../../../src/narration/testing/captionChecker';
@@ -63,8 +62,7 @@ export class CaptionVerifier {
     private readonly createChecker: () => CaptionChecker,
   ) {
     const texts = session.algorithm.presentation.texts.en;
-    const shared = applyLeaderWord(narrationTexts, texts['leaderWord']);
-    this.say = (phrase) => formatPhrase(phrase, createTestTranslator(texts, shared));
+    this.say = (phrase) => formatPhrase(phrase, createTestTranslator(texts));
   }
 
   static async of(scenario: Scenario): Promise<CaptionVerifier> {

@@ -1,11 +1,11 @@
 /**
  * All reasons why a command can have no effect, each with a short form for summaries and a full
- * sentence for the UI.
+ * template for its caption.
  */
 export const COMMAND_SKIP_REASONS = {
   noLeader: {
     brief: 'there is no leader',
-    sentence: 'The action had no effect because there is no leader.',
+    sentence: 'The action had no effect because there is no {{leaderWord}}.',
   },
   noTarget: {
     brief: 'no node or live link matches the target',
@@ -101,11 +101,12 @@ export const COMMAND_SKIP_REASONS = {
   },
   notLeader: {
     brief: 'it is not the leader',
-    sentence: 'The node rejected the request because it is not the leader.',
+    sentence: 'The node rejected the request because it is not the {{leaderWord}}.',
   },
   notServing: {
     brief: 'the leader is not serving requests yet',
-    sentence: 'The leader rejected the request because it is still synchronizing its followers.',
+    sentence:
+      'The {{leaderWord}} rejected the request because it is still synchronizing its followers.',
   },
   unknownNode: {
     brief: 'one of the specified nodes does not exist',
@@ -129,7 +130,8 @@ export const COMMAND_SKIP_REASONS = {
   },
   transferPending: {
     brief: 'a leadership transfer is in progress',
-    sentence: 'The leader rejected the request because a leadership transfer is in progress.',
+    sentence:
+      'The {{leaderWord}} rejected the request because a leadership transfer is in progress.',
   },
   noTransferee: {
     brief: 'the target is not another voter or is about to lose its vote',
@@ -146,7 +148,7 @@ export const COMMAND_SKIP_REASONS = {
   },
   noServerLeads: {
     brief: 'the server has no leader to write through',
-    sentence: 'The action was rejected because the server has no leader to write through.',
+    sentence: 'The action was rejected because the server has no {{leaderWord}} to write through.',
   },
   noSession: {
     brief: 'the node has no active session',

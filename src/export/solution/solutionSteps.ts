@@ -1,5 +1,5 @@
 /** Divides a run under textbook timing into the steps of a worked solution. */
-import type { NodeId, SentMessageRecord } from '../../engine/protocol';
+import type { NodeId, SentMessageRecord, TranslatablePhrase } from '../../engine/protocol';
 import { groupBy } from '../../lib/collections/groupBy';
 import { formatMessageLabel } from '../../narration/formatMessageName';
 import { getRoundEndUs, getRoundNumber } from '../../narration/rounds/rounds';
@@ -10,6 +10,7 @@ import {
   summarizeRound,
 } from '../../narration/rounds/roundSummary';
 import { getRunHistory } from '../../narration/runHistoryIndex';
+import { splitSentences } from '../../narration/captions/currentCaption';
 import { describeStep } from '../../narration/captions/stepCaptions';
 import { formatNodesInSentence } from '../../session/exercises/describeExercise';
 import {
@@ -58,7 +59,7 @@ export interface SolutionStep {
 /** With more events than this, a round is described by its summary or by the nodes that send. */
 const MAX_CAPTIONS = 5;
 const MAX_SENDER_CAPTIONS = 8;
-const SHORT_SUMMARY_LENGTH = 160;
+const SHORT_SUMMARY_LENGTH = 165;
 const LONG_SUMMARY_LENGTH = 320;
 const ONLY_ROUTINE = 'No election message is sent or received.';
 
@@ -139,19 +140,40 @@ function dropRepeatedRemarks(captions: readonly string[]): readonly string[] {
   });
 }
 
+/** Stands for a caption's node, which no ID can equal. */
+const ANY_NODE = '?';
+
 /** Joins three or more one-sentence captions that differ only in the node that they start with. */
-function mergeCaptions(captions: readonly string[], run: RunView): readonly string[] {
-  const parts = captions.map((caption) => {
-    const [, node = '', rest = ''] = /^(?:Node )?(\S+)( .*)$/.exec(caption) ?? [];
-    const canMerge = !caption.includes('. ') && run.world.ids.includes(node);
-    return canMerge ? { caption, node, rest } : { caption, node: null, rest: caption };
+function mergeCaptions(
+  phrases: readonly TranslatablePhrase[],
+  run: RunView,
+  say: ExportTextFormatter['say'],
+): readonly string[] {
+  const parts = phrases.map((phrase) => {
+    const { key, values = {} } = phrase;
+    const sayWith = (name: string, node: string): string =>
+      say({ key, values: { ...values, [name]: node } });
+    const subject = Object.keys(values).find((name) => {
+      const text = sayWith(name, ANY_NODE);
+      return (
+        text.startsWith(`${ANY_NODE} `) &&
+        text.lastIndexOf(ANY_NODE) === 0 &&
+        splitSentences(text).length === 1
+      );
+    });
+    const sayOf = (node: string): string => (subject ? sayWith(subject, node) : say(phrase));
+    return { sayOf, node: subject ? String(values[subject]) : '', pattern: sayOf(ANY_NODE) };
   });
-  const groups = groupBy(parts, ({ rest }) => rest);
+  const groups = groupBy(parts, ({ pattern }) => pattern);
   return parts.flatMap((part) => {
-    const group = groups.get(part.rest) ?? [];
-    const nodes = [...new Set(group.flatMap(({ node }) => node ?? []))];
-    if (nodes.length < 3 || nodes.length < group.length) return part.caption;
-    return part === group[0] ? `Each of ${formatNodesInSentence(run, nodes)}${part.rest}` : [];
+    const group = groups.get(part.pattern)!;
+    const nodes = run.world.ids.filter((id) => group.some(({ node }) => node === id));
+    if (nodes.length < 3 || nodes.length < group.length) return part.sayOf(part.node);
+    const each = `Each of ${formatNodesInSentence(
+      run,
+      group.map(({ node }) => node),
+    )}`;
+    return part === group[0] ? part.sayOf(each) : [];
   });
 }
 
@@ -164,9 +186,9 @@ function describeRound(
   const events = Array.from({ length: end - start }, (_, index) => start + index).filter((event) =>
     isWorthTelling(run, event),
   );
-  const describe = (event: number): string => say(describeStep(run.step(event), run));
+  const describe = (event: number): TranslatablePhrase => describeStep(run.step(event), run);
   const describeAll = (list: readonly number[]): readonly string[] =>
-    mergeCaptions(dropRepeatedRemarks(mergeRestartCaptions(list.map(describe))), run);
+    dropRepeatedRemarks(mergeRestartCaptions(mergeCaptions(list.map(describe), run, say)));
   if (events.length > 0 && events.length <= MAX_CAPTIONS) return describeAll(events);
   if (summary.length <= SHORT_SUMMARY_LENGTH) return [summary];
   const decisive = events.filter((event) => {

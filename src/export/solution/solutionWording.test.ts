@@ -4,6 +4,7 @@
  * @module-tag full
  */
 import { expect, it } from 'vitest';
+import { runProgram, withOnStart } from '../../programs/testing/runProgram';
 import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
 import { formatNarratedLog } from '../narratedLog';
 import { renderSolutionHtml } from './solutionDocument';
@@ -26,11 +27,28 @@ it('closes after the last round, whether or not messages arrive then', async () 
   expect(optimized).not.toMatch(/[Rr]ound 5|optimized =/);
 });
 
-it('calls a server a server throughout', async () => {
-  const commands = [{ atMs: 0, do: 'timeout', node: [1, 2] }];
-  const text = await solve({ algorithm: 'raft', nodes: [1, 2, 3], commands });
-  expect(text).toContain('Already voted for server 1');
-  expect(text).not.toMatch(/\bnodes? \d/i);
+it.each([[[1, 2, 3]], [['x', 'y', 'z']]])(
+  'calls the servers %j servers throughout',
+  async (nodes) => {
+    const commands = [
+      { atMs: 0, do: 'timeout', node: nodes.slice(0, 2) },
+      { atMs: 6, do: 'clock', node: nodes[2], ppm: 1000 },
+    ];
+    const text = await solve({ algorithm: 'raft', nodes, commands });
+    expect(text).toContain(`Already voted for server ${nodes[0]}`);
+    expect(text).toContain(`Server ${nodes[2]}'s clock`);
+    expect(text).not.toMatch(/\bnodes? [\dxyz]\b/i);
+  },
+);
+
+it('keeps what a program logs, even if it reads like a caption', async () => {
+  const program = withOnStart("console.log('n1 restarts.'); console.log('n1 restarts again.');");
+  const run = await runProgram(program, { nodes: 1 });
+  const lines = formatNarratedLog(run, { fromUs: 0, toUs: 0 }, true);
+  expect(lines.flatMap((line) => line.split('log: ').slice(1))).toEqual([
+    'n1 restarts.',
+    'n1 restarts again.',
+  ]);
 });
 
 it.each([

@@ -1,6 +1,6 @@
 /** Lists who voted for each candidate and why, for algorithms in which the logs decide. */
 import type { NodeId, VotePredictor } from '../../engine/protocol';
-import { formatNodeNames } from '../../lib/nodeNames';
+import { formatNode } from '../../lib/nodeNames';
 import { describeStep } from '../../narration/captions/stepCaptions';
 import { formatAttemptSuffix } from '../../session/exercises/exerciseElections';
 import { findDefinition } from '../../scenario/exercise/definitions';
@@ -58,7 +58,7 @@ export function listVoteTables(
       const { up, belief } = run.world.node(node);
       const isGranted = up && belief.leader === winner;
       if (isGranted === predicted.isGranted) return { ...predicted, node };
-      const reason = `${isGranted ? 'Follows' : 'Does not follow'} ${formatNodeNames(winner)} when the run ends`;
+      const reason = `${isGranted ? 'Follows' : 'Does not follow'} ${formatNode(winner, run.nodeWord)} when the run ends`;
       return { ...predicted, node, isGranted, reason };
     });
     return [{ candidate: winner, votes: rows, needed: rows[0]?.needed ?? 0 }];
@@ -79,7 +79,7 @@ export function listVoteTables(
       const caption = ended === null ? '' : say(describeStep(run.step(ended), run));
       const reason = isGranted
         ? caption
-        : `${caption} No vote reaches ${formatNodeNames(candidate)}.`.trim();
+        : `${caption} No vote reaches ${formatNode(candidate, run.nodeWord)}.`.trim();
       return { ...predicted, node, isGranted, reason };
     });
     return {

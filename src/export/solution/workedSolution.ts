@@ -89,7 +89,8 @@ const MAX_ROUNDS = 1000;
 
 /** Runs a scenario to its end in a session of its own, without checking properties. */
 export function runExercise(scenario: Scenario, algorithm: Algorithm): Session {
-  return runToEnd(scenario, algorithm, () => []);
+  const run = runToEnd(scenario, algorithm, () => []);
+  return Object.assign(run, { nodeWord: getExerciseNouns(run).node });
 }
 
 function findObstacle(
@@ -107,15 +108,8 @@ function findObstacle(
   return `This run has ${trace.sends} messages in ${rounds} ${unit}, but a worked solution is limited to ${MAX_MESSAGES} messages and ${MAX_ROUNDS} ${unit}. Use fewer nodes or shorter times.`;
 }
 
-/** Captions say "node 2", also where the question says "server 2". */
-function applyNodeNoun(run: Session, text: string): string {
-  const { node } = getExerciseNouns(run);
-  const capitalized = node.charAt(0).toUpperCase() + node.slice(1);
-  return text.replace(/\b[Nn]ode(?=s? \d)/g, (word) => (word === 'Node' ? capitalized : node));
-}
-
 /** The run must be computed to its end. Its playhead is left where it was. */
-export async function buildWorkedSolution(
+async function buildWorkedSolution(
   run: Session,
   { algorithmName, title, citation, prompt }: ExerciseSource,
 ): Promise<SolutionResult> {
@@ -146,14 +140,10 @@ export async function buildWorkedSolution(
       questionFigure: drawBareFigure(run),
       steps: steps.map((step) => ({
         ...step,
-        sentences: step.sentences.map((text) => applyNodeNoun(run, text)),
         layout: (step.figure && layouts[figures.indexOf(step.figure)]) ?? null,
       })),
       byPhase: listSolutionPhases(run, answer),
-      voteTables: (predictor ? listVoteTables(run, answer, predictor, say) : []).map((table) => ({
-        ...table,
-        votes: table.votes.map((vote) => ({ ...vote, reason: applyNodeNoun(run, vote.reason) })),
-      })),
+      voteTables: predictor ? listVoteTables(run, answer, predictor, say) : [],
       finalLogs: finalLogs && logs ? { drawing: finalLogs, unit: logs.unit, changes } : null,
       serverLogs: describeServerLogs(run, answer),
       answer,

@@ -57,10 +57,7 @@ function explainEachVote(
     .votes.filter(({ node }) => node !== candidate);
   if (!votes?.every(({ node, isGranted }) => isGranted === voters.includes(node))) return [];
   const format = ({ key, values }: TranslatablePhrase): string =>
-    fillTemplate(predictor?.texts[key] ?? '', values).replace(
-      ' node ',
-      ` ${getExerciseNouns(run).node} `,
-    );
+    fillTemplate(predictor?.texts[key] ?? '', values, getExerciseNouns(run).node);
   return votes.map(({ node, isGranted, reason }) => {
     // Reasons such as "Is down" have no subject.
     const text = format(reason).replace(

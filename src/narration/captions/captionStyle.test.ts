@@ -28,7 +28,10 @@ async function loadCaptions(): Promise<readonly string[]> {
   const own = presentations
     .flatMap((face) => Object.entries(face.texts.en))
     .filter(([key]) => CAPTION_KEY.test(key));
-  return [...new Set([...Object.values(narrationTexts), ...own.map(([, text]) => text)])];
+  const shared = Object.values(narrationTexts).map((text) =>
+    text.replaceAll('{{leaderWord}}', 'leader'),
+  );
+  return [...new Set([...shared, ...own.map(([, text]) => text)])];
 }
 
 const captions = await loadCaptions();

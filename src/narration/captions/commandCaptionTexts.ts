@@ -12,8 +12,9 @@ const advancedCommandTexts: Texts = {
   wipeRobs: '{{node, Node}} crashes and its disk is wiped, so {{leader, node}} loses its majority.',
   wipeManyRobs:
     '{{nodes, Node}} are now down and their disks are wiped, so {{leader, node}} loses its majority.',
-  wipeLeader: '{{node, Node}}, the leader{for}, crashes and its disk is wiped.',
-  wipeBeliever: '{{node, Node}}, which believed it was the leader, crashes and its disk is wiped.',
+  wipeLeader: '{{node, Node}}, the {{leaderWord}}{for}, crashes and its disk is wiped.',
+  wipeBeliever:
+    '{{node, Node}}, which believed it was the {{leaderWord}}, crashes and its disk is wiped.',
   wipeDown: "{{node, Node}}'s disk is wiped while the node is down.",
   wipeKeep: '{{node, Node}} is now down, and its disk has lost everything except “{{kept}}”.',
   wipeKeepMany:
@@ -21,7 +22,7 @@ const advancedCommandTexts: Texts = {
   restartWiped: '{{node, Node}} restarts with an empty disk.',
   restartWipedMany: '{{nodes, Node}} restart, at least one of them with an empty disk.',
   restartWipedLeads:
-    '{{node, Node}} restarts with an empty disk and immediately becomes the leader{for}.',
+    '{{node, Node}} restarts with an empty disk and immediately becomes the {{leaderWord}}{for}.',
   // Each command has its own key, by which an explanation tells a new kind of step from a repeated one.
   ...Object.fromEntries(
     'act choose clock delay deliver detect drop duplicate request set timeout unblock unhold'
@@ -35,19 +36,24 @@ const advancedCommandTexts: Texts = {
   diskStuckMany: '{{detail}}, so each node will block on its next write.',
 };
 
+const createCrashTexts = (key: string, one: string, many: string): Texts => ({
+  [key]: `{{node, Node}} ${one}.`,
+  [`${key}Many`]: `{{nodes, Node}} ${many}.`,
+  [`${key}Robs`]: `{{node, Node}} ${one}, so {{leader, node}} loses its majority.`,
+  [`${key}ManyRobs`]: `{{nodes, Node}} ${many}, so {{leader, node}} loses its majority.`,
+  [`${key}Leader`]: `{{node, Node}}, the {{leaderWord}}{for}, ${one}.`,
+  [`${key}Primary`]: `{{node, Node}}, the primary, ${one} while it holds the lock.`,
+  [`${key}Believer`]: `{{node, Node}}, which believed it was the {{leaderWord}}, ${one}.`,
+  [`${key}Working`]: `{{node, Node}}, the {{leaderWord}}, ${one}.`,
+});
+
 /** Templates for the most common commands. */
 const basicCommandTexts = {
-  crash: '{{node, Node}} crashes.',
-  crashMany: '{{nodes, Node}} crash.',
-  crashRobs: '{{node, Node}} crashes, so {{leader, node}} loses its majority.',
-  crashManyRobs: '{{nodes, Node}} crash, so {{leader, node}} loses its majority.',
-  crashLeader: '{{node, Node}}, the leader{for}, crashes.',
-  crashPrimary: '{{node, Node}}, the primary, crashes while it holds the lock.',
-  crashBeliever: '{{node, Node}}, which believed it was the leader, crashes.',
-  crashWorking: '{{node, Node}}, the leader, crashes.',
+  ...createCrashTexts('crash', 'crashes', 'crash'),
+  ...createCrashTexts('power', 'loses power', 'lose power'),
   restart: '{{node, Node}} restarts.',
   restartMany: '{{nodes, Node}} restart.',
-  restartLeads: '{{node, Node}} restarts and immediately becomes the leader{for}.',
+  restartLeads: '{{node, Node}} restarts and immediately becomes the {{leaderWord}}{for}.',
   pause: '{{node, Node}} is paused, and its incoming messages are queued.',
   pauseMany: '{{nodes, Node}} are paused, and their incoming messages are queued.',
   pauseFor:
@@ -85,19 +91,7 @@ const basicCommandTexts = {
   timeoutAttempt: '{{node, Node}} times out and starts an election{for}.',
 };
 
-/** Derives the power loss templates from the crash templates. */
-function buildPowerLossTexts(): Texts {
-  const all: Texts = {};
-  for (const [key, text] of Object.entries(basicCommandTexts)) {
-    if (!key.startsWith('crash')) continue;
-    const sentence = text.replace('crashes', 'loses power').replace('crash', 'lose power');
-    all[key.replace('crash', 'power')] = sentence;
-  }
-  return all;
-}
-
 export const commandCaptionTexts: { readonly [key: string]: string } = {
   ...basicCommandTexts,
-  ...buildPowerLossTexts(),
   ...advancedCommandTexts,
 };

@@ -20,7 +20,7 @@ import type { KeyEventDescription } from '../key-events/keyEvent';
 import { getRunHistory } from '../runHistoryIndex';
 import { capitalizeCommand, describeCommandOutcome } from '../../session/commands/describeCommand';
 import { formatCaptionMessageName } from './captionMessageName';
-import { formatNodeNames } from '../../lib/nodeNames';
+import { formatNode } from '../../lib/nodeNames';
 import { getPartitionSides } from '../../lib/graphs/partitionSides';
 import { findNewLeaderClaims } from '../key-events/summarizeLeadershipChanges';
 import type {
@@ -139,7 +139,7 @@ function formatClauseOf(run: RunView, fact: CommandFact): string {
     run,
     { command: fact.action, outcome: fact },
     {
-      formatNodes: (ids) => formatNodeNames(...ids),
+      formatNodes: (ids) => formatNode(formatNameList(ids), run.nodeWord),
       ...(sent && { message: `${formatCaptionMessageName(run, sent)} message` }),
     },
   );

@@ -24,28 +24,32 @@ import { findWorkingLeader } from '../cluster-status/workingLeader';
 
 /** English caption templates for election events. */
 export const electionCaptionTexts = {
-  openedAtStart: 'The run begins with no leader.',
+  openedAtStart: 'The run begins with no {{leaderWord}}.',
   opened: 'An election begins.',
-  openedBy: '{{node, Node}} has lost its leader, so an election begins.',
+  openedBy: '{{node, Node}} has lost its {{leaderWord}}, so an election begins.',
   attempt: '{{node, Node}} starts an election{for}.',
-  asks: '{{node, Node}} tries to become the leader.',
+  asks: '{{node, Node}} tries to become the {{leaderWord}}.',
   attemptMany: '{{nodes, Node}} start elections at the same time.',
   joinsMany: '{{nodes, Node}} join the election in progress.',
-  takesLead: '{{node, Node}} becomes the leader{for}.',
-  takesLeadUnheard: '{{node, Node}} becomes the leader{for}, but the other nodes do not know yet.',
-  acceptedByMajority: '{{node, Node}} is the leader{for} now that a majority has accepted it.',
+  takesLead: '{{node, Node}} becomes the {{leaderWord}}{for}.',
+  takesLeadUnheard:
+    '{{node, Node}} becomes the {{leaderWord}}{for}, but the other nodes do not know yet.',
+  acceptedByMajority:
+    '{{node, Node}} is the {{leaderWord}}{for} now that a majority has accepted it.',
   acceptedByVoters:
-    '{{node, Node}} is the leader{for} now that a majority of the voters has accepted it.',
-  accepted_one: '{{node, Node}} is the leader{for}, and {{count}} of {{total}} {{among}} agrees.',
-  accepted_other: '{{node, Node}} is the leader{for}, and {{count}} of {{total}} {{among}} agree.',
-  granted: '{{node, Node}} is the leader because {{why}}.',
+    '{{node, Node}} is the {{leaderWord}}{for} now that a majority of the voters has accepted it.',
+  accepted_one:
+    '{{node, Node}} is the {{leaderWord}}{for}, and {{count}} of {{total}} {{among}} agrees.',
+  accepted_other:
+    '{{node, Node}} is the {{leaderWord}}{for}, and {{count}} of {{total}} {{among}} agree.',
+  granted: '{{node, Node}} is the {{leaderWord}} because {{why}}.',
   grantedUnheard: '{{node, Node}} has been elected because {{why}}.',
-  alone: '{{node, Node}} is the leader{for} because it is the only node.',
-  stepsDown: '{{node, Node}} steps down as the leader{for}.',
-  stepsDownWhy: '{{node, Node}} steps down as the leader{for} because {{why}}.',
-  givesWay: '{{node, Node}} no longer believes it is the leader.',
-  lostLease: '{{node, Node}} is no longer the leader{for}, but it does not know that yet.',
-  lostByCrash: '{{node, Node}} is no longer the leader{for} because it is down.',
+  alone: '{{node, Node}} is the {{leaderWord}}{for} because it is the only node.',
+  stepsDown: '{{node, Node}} steps down as the {{leaderWord}}{for}.',
+  stepsDownWhy: '{{node, Node}} steps down as the {{leaderWord}}{for} because {{why}}.',
+  givesWay: '{{node, Node}} no longer believes it is the {{leaderWord}}.',
+  lostLease: '{{node, Node}} is no longer the {{leaderWord}}{for}, but it does not know that yet.',
+  lostByCrash: '{{node, Node}} is no longer the {{leaderWord}}{for} because it is down.',
 };
 
 const LEADERSHIP_LOSS_KEYS = {

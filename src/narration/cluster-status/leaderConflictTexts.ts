@@ -5,10 +5,10 @@
  */
 
 const OPENINGS: { readonly [key: string]: string } = {
-  takes: '{{node, Node}} becomes the leader',
-  restarts: '{{node, Node}} restarts and becomes the leader',
-  leads: '{{node, Node}} is the leader',
-  believes: '{{node, Node}} believes it is the leader',
+  takes: '{{node, Node}} becomes the {{leaderWord}}',
+  restarts: '{{node, Node}} restarts and becomes the {{leaderWord}}',
+  leads: '{{node, Node}} is the {{leaderWord}}',
+  believes: '{{node, Node}} believes it is the {{leaderWord}}',
 };
 
 /**
@@ -32,7 +32,7 @@ function buildCombinations(): { readonly [key: string]: string } {
   const all: { [key: string]: string } = {};
   for (const [head, openingText] of Object.entries(OPENINGS)) {
     for (const [reason, reasonText] of Object.entries(REASONS)) {
-      const still = 'but {{other, node}} believes it is still the leader.';
+      const still = 'but {{other, node}} believes it is still the {{leaderWord}}.';
       all[`rivals_${head}_${reason}`] =
         `${openingText}, ${still}${reasonText.replace('{news}', 'learned of the change')}`;
       all[`rivals_${head}_${reason}In`] =
@@ -45,25 +45,26 @@ function buildCombinations(): { readonly [key: string]: string } {
 export const leaderConflictCaptionTexts: { readonly [key: string]: string } = {
   ...buildCombinations(),
   rivalsLate:
-    '{{node, Node}} is the leader, but {{other, node}} now also believes it is the leader.',
+    '{{node, Node}} is the {{leaderWord}}, but {{other, node}} now also believes it is the {{leaderWord}}.',
   rivalsLateIn:
-    '{{node, Node}} is the leader for {{word}} {{attempt}}, but {{other, node}} now believes it is the leader for an earlier {{word}}.',
-  rivalsLateBelieves: '{{node, Node}} believes it is the leader, and now so does {{other, node}}.',
+    '{{node, Node}} is the {{leaderWord}} for {{word}} {{attempt}}, but {{other, node}} now believes it is the {{leaderWord}} for an earlier {{word}}.',
+  rivalsLateBelieves:
+    '{{node, Node}} believes it is the {{leaderWord}}, and now so does {{other, node}}.',
   rivalsLateBelievesIn:
-    '{{node, Node}} believes it is the leader for {{word}} {{attempt}}, and {{other, node}} now believes it is the leader for an earlier {{word}}.',
-  rivalsSame: '{{node, Node}} and {{other, node}} both believe they are the leader{for}.',
-  rivalsBrief: '{{nodes, Node}} both believe they are the leader.',
+    '{{node, Node}} believes it is the {{leaderWord}} for {{word}} {{attempt}}, and {{other, node}} now believes it is the {{leaderWord}} for an earlier {{word}}.',
+  rivalsSame: '{{node, Node}} and {{other, node}} both believe they are the {{leaderWord}}{for}.',
+  rivalsBrief: '{{nodes, Node}} both believe they are the {{leaderWord}}.',
   rivalsSplitPartitioned:
-    'Split brain: {{node, node}} and {{other, node}} are both leaders because a network partition separates them.',
+    'Split brain: {{node, node}} and {{other, node}} are both {{leaderWord}}s because a network partition separates them.',
   rivalsSplitOneWay:
-    'Split brain: {{node, node}} and {{other, node}} are both leaders because the link from {{node, node}} to {{other, node}} is down.',
+    'Split brain: {{node, node}} and {{other, node}} are both {{leaderWord}}s because the link from {{node, node}} to {{other, node}} is down.',
   rivalsSplitUntold:
-    'Split brain: {{node, node}} and {{other, node}} are both leaders. They are connected, but neither has stepped down.',
+    'Split brain: {{node, node}} and {{other, node}} are both {{leaderWord}}s. They are connected, but neither has stepped down.',
   rivalsSplitYet:
-    'Split brain: {{node, node}} and {{other, node}} are both leaders. {{other, Node}} has not learned about {{node, node}} yet.',
+    'Split brain: {{node, node}} and {{other, node}} are both {{leaderWord}}s. {{other, Node}} has not learned about {{node, node}} yet.',
   rivalsSplitMembers:
-    'Split brain: {{node, node}} and {{other, node}} are both leaders, each with a majority in its own view of the membership.',
-  rivalsSplitPlain: 'Split brain: {{node, node}} and {{other, node}} are both leaders.',
-  manySplit: 'Split brain: {{nodes, node}} all believe they are the leader.',
-  manyLeaders: '{{nodes, Node}} all believe they are the leader.',
+    'Split brain: {{node, node}} and {{other, node}} are both {{leaderWord}}s, each with a majority in its own view of the membership.',
+  rivalsSplitPlain: 'Split brain: {{node, node}} and {{other, node}} are both {{leaderWord}}s.',
+  manySplit: 'Split brain: {{nodes, node}} all believe they are the {{leaderWord}}.',
+  manyLeaders: '{{nodes, Node}} all believe they are the {{leaderWord}}.',
 };

@@ -1,8 +1,9 @@
 /** English caption templates for a cluster that is stuck, and for the end of a run. */
 
 /** Votes that were cast before the fault can still elect a node, but it cannot work as the leader. */
-const NO_LEADER = 'there can be no working leader.';
-const NO_PROGRESS = '{{leader, Node}} believes it is still the leader but cannot make progress.';
+const NO_LEADER = 'there can be no working {{leaderWord}}.';
+const NO_PROGRESS =
+  '{{leader, Node}} believes it is still the {{leaderWord}} but cannot make progress.';
 const NO_SIDE = 'side of the partition has a majority ({{needed}} of {{total}} {{group}})';
 const NO_TWO_WAY = 'No node both reaches and hears a majority ({{needed}} of {{total}} {{group}})';
 
@@ -19,11 +20,13 @@ function createQuorumTemplates(key: string, missing: string, able: string): Reco
 
 /** Templates that explain why a run is stuck. A button next to the text offers a fix. */
 const deadEndTemplates = {
-  endAllDown: 'All nodes are down, so there can be no leader until one restarts.',
-  endAllDownEligible: 'All eligible nodes are down, so there can be no leader until one restarts.',
-  endAllPaused: 'All live nodes are paused, so there can be no working leader until one resumes.',
+  endAllDown: 'All nodes are down, so there can be no {{leaderWord}} until one restarts.',
+  endAllDownEligible:
+    'All eligible nodes are down, so there can be no {{leaderWord}} until one restarts.',
+  endAllPaused:
+    'All live nodes are paused, so there can be no working {{leaderWord}} until one resumes.',
   endAllPausedEligible:
-    'All live eligible nodes are paused, so there can be no working leader until one resumes.',
+    'All live eligible nodes are paused, so there can be no working {{leaderWord}} until one resumes.',
   endGroupDown: `With {{missing, node}} down, ${NO_LEADER}`,
   endGroupPaused: `With {{missing, node}} unavailable, ${NO_LEADER}`,
   ...createQuorumTemplates('Down', 'down', 'up'),
@@ -38,20 +41,21 @@ const deadEndTemplates = {
   endServersCut: `No live client can exchange messages with a server, so ${NO_LEADER}`,
   endUntil: 'The scenario has ended.',
   endRingBroken: 'The ring is broken at {{node, node}}, so no election can finish.',
-  endAnswerLost: 'There is no leader. {{node, Node}} is down, and the other nodes do not retry.',
+  endAnswerLost:
+    'There is no {{leaderWord}}. {{node, Node}} is down, and the other nodes do not retry.',
   endNoRetry:
-    'There is no leader. {{node, Node}} is down, and this algorithm does not tolerate crashes.',
+    'There is no {{leaderWord}}. {{node, Node}} is down, and this algorithm does not tolerate crashes.',
   endLinkLost:
-    'There is no leader, and a link is down. No node will retry, even after the network heals.',
+    'There is no {{leaderWord}}, and a link is down. No node will retry, even after the network heals.',
   endMessageLost:
-    'There is no leader. A message was lost, and no node resends it: this algorithm assumes reliable channels.',
-  endQuiet: 'There is no leader, and no events remain that could change that.',
-  endQuietLed: 'No events remain. {{node, Node}} is the leader{for} because {{why}}.',
-  endQuietLeader: 'No events remain. {{node, Node}} is the leader.',
-  endQuietBelieved: 'No events remain. {{node, Node}} believes it is the leader.',
+    'There is no {{leaderWord}}. A message was lost, and no node resends it: this algorithm assumes reliable channels.',
+  endQuiet: 'There is no {{leaderWord}}, and no events remain that could change that.',
+  endQuietLed: 'No events remain. {{node, Node}} is the {{leaderWord}}{for} because {{why}}.',
+  endQuietLeader: 'No events remain. {{node, Node}} is the {{leaderWord}}.',
+  endQuietBelieved: 'No events remain. {{node, Node}} believes it is the {{leaderWord}}.',
   endQuietTwo:
-    'No events remain. {{node, Node}} and {{other, node}} both believe they are the leader.',
-  endQuietMany: 'No events remain. {{nodes, Node}} all believe they are the leader.',
+    'No events remain. {{node, Node}} and {{other, node}} both believe they are the {{leaderWord}}.',
+  endQuietMany: 'No events remain. {{nodes, Node}} all believe they are the {{leaderWord}}.',
   endHeld: 'All remaining events are on hold. Nothing will happen until you release one.',
   endGuardInstant:
     'The run stopped because it reached the limit of 10,000 events at a single instant.',

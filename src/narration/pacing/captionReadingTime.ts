@@ -6,7 +6,7 @@ import type { Caption } from '../captions/runStepCaption';
 import type { KeyEvent } from '../key-events/keyEvent';
 import { KEY_EVENT_KINDS } from '../key-events/keyEvent';
 import { narrationTexts } from '../narrationTexts';
-import { NARRATION_NAMESPACE, formatPhrase } from '../phraseFormat';
+import { NARRATION_NAMESPACE, formatPhrase, getSharedValues } from '../phraseFormat';
 import { PLACEHOLDER, fillTemplate } from '../../lib/textFormats';
 
 const WORDS_PER_MINUTE = { aloud: 150, silent: 300 };
@@ -26,8 +26,11 @@ function findTemplate(run: RunView, key: string): string {
 
 /** Formats a caption well enough to count its words, without the page's translator. */
 export function draftCaptionText(run: RunView, caption: Caption): string {
+  const shared = getSharedValues(run.algorithm.presentation.texts.en);
   const say = (phrase: TranslatablePhrase): string =>
-    formatPhrase(phrase, (key, values) => fillTemplate(findTemplate(run, key), values));
+    formatPhrase(phrase, (key, values) =>
+      fillTemplate(findTemplate(run, key), { ...shared, ...values }),
+    );
   return formatCaptionText(run, caption, say, MAX_CAPTION_LENGTH);
 }
 

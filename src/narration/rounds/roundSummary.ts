@@ -6,14 +6,13 @@ import type { MessageShape, NodeId, Step, TranslatablePhrase } from '../../engin
 import { groupBy } from '../../lib/collections/groupBy';
 import type { RunView } from '../../session/types';
 import { formatMessageLabel } from '../formatMessageName';
-import { createNarrationPhrase } from '../phraseFormat';
+import { createNarrationPhrase, formatNameList } from '../phraseFormat';
 import type { PhraseFormatter } from '../phraseFormat';
 import { describeWait } from './describeWait';
 import { getRoundEndUs, getRoundNumber } from './rounds';
 import { getRunHistory } from '../runHistoryIndex';
 import { describeStep } from '../captions/stepCaptions';
 import { findWhyRunIsStuck } from '../cluster-status/stuckClusterDetection';
-import { capitalizeNodeName, formatNodeNames } from '../../lib/nodeNames';
 import { mergeRestartCaptions } from '../captions/mergeRestartCaptions';
 import { getRowClause } from '../steps/rowClause';
 import type { RowClause } from '../steps/rowClause';
@@ -84,8 +83,9 @@ function findRuleClause(run: RunView, step: Step): Clause | null {
   return { phrase, row: isMinor ? { ...row, reason: '' } : row, isMinor, peers };
 }
 
-/** Matches a row that already says whom its node follows, or that it no longer leads. */
-const LEADERSHIP_ROW = /follow\[|step\[s\|] down|as (?:leader|master)|is chosen/;
+/** True for a row that already says whom its node follows, or that it no longer leads. */
+const tellsLeadership = ({ action }: RowClause): boolean =>
+  ['follow', 'yield', 'resign'].some((family) => action.startsWith(family));
 
 /** Lists what the node does in a step. Returns null if only the step's caption can describe it. */
 function getClauses(run: RunView, step: Step, usesRule = true): readonly Clause[] | null {
@@ -128,7 +128,7 @@ function getClauses(run: RunView, step: Step, usesRule = true): readonly Clause[
   const own = !usesRule || isMereStart || isMereNote ? null : findRuleClause(run, step);
   if (own !== null) {
     const isFromNewLeader = leader !== null && leader === from && leader !== node;
-    if (LEADERSHIP_ROW.test(own.row!.template)) return [own];
+    if (tellsLeadership(own.row!)) return [own];
     return isFromNewLeader ? [createClause('roundFollows', { leader }), own] : [...stepDown, own];
   }
   // A reply implies that the request was received.
@@ -150,11 +150,17 @@ function getClauses(run: RunView, step: Step, usesRule = true): readonly Clause[
 }
 
 /** Names nodes in the scenario's order, in a form that can be read aloud. */
-function formatNodes(run: RunView, nodes: readonly NodeId[], say: PhraseFormatter): string {
+function formatNodes(
+  run: RunView,
+  nodes: readonly NodeId[],
+  say: PhraseFormatter,
+  startsSentence = false,
+): string {
   const names = run.world.ids.filter((id) => nodes.includes(id));
+  const key = startsSentence ? 'roundSubject' : 'roundPeers';
   return names.length >= MIN_NODES_CALLED_ALL && names.length === run.world.ids.length
     ? say(createNarrationPhrase('roundAll', { total: names.length }))
-    : formatNodeNames(...names);
+    : say(createNarrationPhrase(key, { nodes: formatNameList(names) }));
 }
 
 /** Formats a clause for nodes that all do the same, `times` times each. */
@@ -170,7 +176,7 @@ function formatClause(
     return say({ ...phrase, values: { ...phrase.values, peers, count: nodes.length } });
   const values = { ...row.values, peers };
   const actions = nodes.flatMap((node) => Array.from({ length: times }, () => ({ node, values })));
-  return fillRowTemplate(run.world.ids, addReason(row.template, row.reason), actions);
+  return fillRowTemplate(run.world.ids, addReason(row.template, row.reason), actions, run.nodeWord);
 }
 
 /** Formats what `node` does, for `nodes` that all do the same. A null node is never "itself". */
@@ -266,7 +272,7 @@ function formatNodeActions(
   say: PhraseFormatter,
   maxLength: number,
 ): string {
-  const join = (texts: readonly string[]): string => capitalizeNodeName(`${texts.join('; ')}.`);
+  const join = (texts: readonly string[]): string => `${texts.join('; ')}.`;
   const parts = listSummaryParts(run, actions, say);
   const whole = join(parts.map(({ text }) => text));
   if (whole.length <= maxLength) return whole;
@@ -323,10 +329,10 @@ function listSummaryParts(
     told.has(getReason(clause)) ? omitReason(clause) : clause;
   return [...groups.values()]
     .sort((a, b) => Number(a.clauses.every(isPassive)) - Number(b.clauses.every(isPassive)))
-    .map(({ nodes, node, clauses }) => {
+    .map(({ nodes, node, clauses }, at) => {
       const text = formatClauses(run, node, nodes, clauses.map(omitRepeat), say);
       for (const reason of clauses.map(getReason).filter(isRepetitive)) told.add(reason);
-      return { nodes, text: `${formatNodes(run, nodes, say)} ${text}` };
+      return { nodes, text: `${formatNodes(run, nodes, say, at === 0)} ${text}` };
     });
 }
 

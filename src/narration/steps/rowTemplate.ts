@@ -26,7 +26,7 @@ const isNodePlaceholder = (name: string, format?: string): boolean =>
 export function formatNodes(
   ids: readonly NodeId[],
   nodes: readonly (NodeId | null)[],
-  noun: 'node' | 'Node' = 'node',
+  noun: string = 'node',
   maxNamed = MAX_NAMED_NODES,
 ): string {
   const sorted = ids.filter((id) => nodes.includes(id));
@@ -68,6 +68,7 @@ function fillForNode(
   actions: readonly Action[],
   self: NodeId | null,
   pronoun: string,
+  noun: string,
 ): string | null {
   let isCommon = true;
   const filled = text.replaceAll(PLACEHOLDER, (all, name: string, format?: string) => {
@@ -78,12 +79,12 @@ function fillForNode(
       isCommon &&= distinct.length === 1;
       return list[0]!;
     }
-    if (distinct.length === 1) return list[0] === self ? pronoun : formatNode(list[0]);
-    if (name === 'peers') return formatNodes(ids, distinct);
+    if (distinct.length === 1) return list[0] === self ? pronoun : formatNode(list[0], noun);
+    if (name === 'peers') return formatNodes(ids, distinct, noun);
     // "follows n3 and n4" would claim two leaders.
     return distinct.length > 2
       ? 'several nodes in turn'
-      : distinct.map((id) => formatNode(id)).join(', then ');
+      : distinct.map((id) => formatNode(id, noun)).join(', then ');
   });
   return isCommon ? filled : null;
 }
@@ -96,6 +97,7 @@ export function fillRowTemplate(
   ids: readonly NodeId[],
   template: string,
   actions: readonly Action[],
+  nodeWord: string = 'node',
 ): string {
   const byNode = [...groupBy(actions, ({ node }) => node).values()];
   const isPlural = byNode.length > 1;
@@ -103,7 +105,7 @@ export function fillRowTemplate(
   // "votes for itself", but "learns that it is chosen".
   const pronoun = template.includes('that {{') ? 'it' : 'itself';
   const fillForAll = (text: string): string | null => {
-    const texts = byNode.map((own) => fillForNode(ids, text, own, self, pronoun));
+    const texts = byNode.map((own) => fillForNode(ids, text, own, self, pronoun, nodeWord));
     return texts.every((one) => one === texts[0]) ? texts[0]! : null;
   };
   let each = '';

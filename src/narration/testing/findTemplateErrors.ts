@@ -1,6 +1,7 @@
 /** A test helper that compares a caption's values with the placeholders of its template. */
 import type { Texts, TranslatablePhrase } from '../../engine/protocol';
 import { narrationTexts } from '../narrationTexts';
+import { getSharedValues } from '../phraseFormat';
 
 /** Lists the names in `{{name}}` and `{{name, format}}`, or returns null if the caption has no template. */
 function listPlaceholders(
@@ -19,7 +20,8 @@ export function findTemplateErrors(
   phrase: TranslatablePhrase,
   algorithmTexts: Texts,
 ): readonly string[] {
-  const { key, values = {} } = phrase;
+  const { key } = phrase;
+  const values = { ...getSharedValues(algorithmTexts), ...phrase.values };
   const names = listPlaceholders(phrase, algorithmTexts);
   if (names === null) return [`${key} has no template`];
   return names

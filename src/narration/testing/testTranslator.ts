@@ -1,27 +1,24 @@
 /** A minimal English translator that replaces i18next in tests. */
 import type { Texts } from '../../engine/protocol';
 import { narrationTexts } from '../narrationTexts';
-import { NARRATION_NAMESPACE } from '../phraseFormat';
+import { NARRATION_NAMESPACE, getSharedValues } from '../phraseFormat';
 import type { TranslateFn, PhrasePlaceholderValues } from '../phraseFormat';
 import { fillTemplate } from '../../lib/textFormats';
 
 /**
- * Creates a translator that looks up narration keys in `sharedTexts` and all other keys in
+ * Creates a translator that looks up narration keys in `narrationTexts` and all other keys in
  * `presentationTexts`. An unknown key is returned as is.
  */
-export function createTestTranslator(
-  presentationTexts: Texts,
-  sharedTexts: Texts = narrationTexts,
-): TranslateFn {
+export function createTestTranslator(presentationTexts: Texts): TranslateFn {
   return (key, values) => {
     const prefix = `${NARRATION_NAMESPACE}:`;
     const isNarrationKey = key.startsWith(prefix);
     const template = findPluralTemplate(
-      isNarrationKey ? sharedTexts : presentationTexts,
+      isNarrationKey ? narrationTexts : presentationTexts,
       isNarrationKey ? key.slice(prefix.length) : key,
       values,
     );
-    return fillTemplate(template ?? key, values);
+    return fillTemplate(template ?? key, { ...getSharedValues(presentationTexts), ...values });
   };
 }
 

@@ -73,6 +73,7 @@ const clientRules = {
     if: 'the application watches session.Done()',
     do: 'step down; leave the queue; start a new session',
     row: { leader: 'step[s|] down: session ended', other: 'see[s|] [its|their] session end' },
+    action: { leader: 'resignForSession' },
     reason: 'and ask[s|] for a new lease',
     caption: {
       by: 'role',

@@ -114,6 +114,7 @@ export const electedNotForwarded = defineBug({
     CR7: {
       lines: ['on ELECTED(x), x ≠ id: leader := x; do not forward the message'],
       row: 'follow[s|] {{holder, node}} and tell[s|] no one',
+      action: 'followSilently',
       caption:
         '{{node, Node}} learns that {{holder, node}} is the coordinator, but does not forward ELECTED({{id}}).',
     },

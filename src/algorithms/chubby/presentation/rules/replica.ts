@@ -180,6 +180,7 @@ export const replicaRules: RuleTable = {
       '  reply RENEW_ACK',
     ],
     row: 'promise[s|] to keep {{peers}} as master',
+    action: 'followAndPromise',
     reason:
       'so no other node gets [its|their] vote[|s] <for {{leaseMs, duration}}|for the length of the lease>',
     caption:

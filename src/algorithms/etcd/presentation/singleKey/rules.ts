@@ -100,6 +100,7 @@ const clientRules = {
       leader: 'notice[s|] that [its|their] lease has ended, and step[s|] down',
       other: 'see[s|] [its|their] lease end',
     },
+    action: { leader: 'resignForLease' },
     caption: {
       by: 'role',
       leader:

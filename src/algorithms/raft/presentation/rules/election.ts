@@ -121,10 +121,10 @@ const startupRules = {
     },
     action: {
       follower: 'moveToTerm(term)',
-      leader: 'stepDownForTerm(term)',
+      leader: 'resignForTerm(term)',
       'leader follows': 'yield',
-      'candidate follows': 'giveUpAndFollow',
-      'precandidate follows': 'giveUpAndFollow',
+      'candidate follows': 'followWinner',
+      'precandidate follows': 'followWinner',
       other: 'giveUpTerm(term)',
     },
     reason: 'because a higher term takes precedence',
@@ -291,7 +291,7 @@ const votingRules = {
       leader: 'step[s|] down, but refuse[s|] {{peers}}',
       other: 'refuse[s|] {{peers}}: log behind',
     },
-    action: { other: 'refuseLogBehind' },
+    action: { leader: 'resignAndRefuse', other: 'refuseLogBehind' },
     reason: 'because [its own log is|their logs are] more up-to-date',
     caption: {
       by: 'role',
@@ -331,6 +331,7 @@ const votingRules = {
     ],
     importance: 'main',
     row: { leader: 'step[s|] down and vote[s|] for {{peers}}', other: 'vote[s|] for {{peers}}' },
+    action: { leader: 'resignAndVote' },
     reason: {
       first: 'because [it has|they have] not voted in <term {{term}}|this term> yet',
       compared: 'whose log is more up-to-date',

@@ -95,7 +95,7 @@ const followerRules = {
     do: 'become follower, since this term already has a leader',
     priority: 3,
     row: 'give[s|] up and follow[s|] {{from, node}}',
-    action: 'giveUpAndFollow',
+    action: 'followWinner',
     reason: 'which has won the election',
     caption: {
       by: 'role',

@@ -50,6 +50,7 @@ export const highestIdRules = rateSharedRules({
     lines: ['if i is the initiator: leader := x; send ELECTED(x) to successor'],
     importance: 'main',
     row: 'announce[s|] {{holder, node}} as leader',
+    action: 'followAndAnnounce',
     reason: 'because [its|their] ELECTION has come back with that ID',
     caption:
       'The message returns with ID {{id}}, so its initiator, {{node, node}}, announces {{holder, node}} as the leader.',

@@ -41,6 +41,7 @@ export const listRules = addRecoveryRules(
         '  send COORDINATOR(i, leader, list) to successor',
       ],
       row: 'announce[s|] {{leader, node}} as leader',
+      action: 'followAndAnnounce',
       reason: 'because that is the <{{best}}|best> ID on the returned list',
       caption:
         'The list ({{list}}) returns to {{node, node}}, and {{leader, node}} has the {{best}} ID on it. Now {{node, node}} sends COORDINATOR to {{next, node}}.',
