@@ -1,4 +1,4 @@
-/** The page of a counterexample: the cluster and the step controls in one half, and the steps in the other. */
+/** The page of a counterexample: the cluster and playback in one half, and the steps in the other. */
 import { ArrowLeft } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useEffect, useRef } from 'react';
@@ -14,12 +14,12 @@ import type { PanelId } from '../../state/stores/runViewSettingsStore';
 import { ActionButton } from '../actions/ActionButton';
 import { GlossaryCardHost } from '../glossary/GlossaryCardHost';
 import { ToastNotices } from '../notices/ToastNotices';
+import { PlaybackBar } from '../playback/PlaybackBar';
 import { ClusterStage } from '../stage/Stage';
 import { StageTextAlternative } from '../stage/StageTextAlternative';
 import { useBuggyAlgorithm } from './correctedRun';
 import { ExplanationSteps } from './ExplanationSteps';
 import { ExplanationSummary } from './ExplanationSummary';
-import { StepControls } from './StepControls';
 import { getMoment } from './story';
 import type { RunExplanation } from './useExplanation';
 import { useExplanation } from './useExplanation';
@@ -79,11 +79,11 @@ function StoryParts({ explanation }: { readonly explanation: RunExplanation }): 
       <div className="story__version">
         <VersionSwitch {...explanation} />
       </div>
-      <div className="story__bar card">
-        <StepControls {...position}>
+      <section className="story__bar" aria-label={t('app.time')}>
+        <PlaybackBar leaderBar={null}>
           <Button onPress={() => leave()}>{t('story.explore')}</Button>
-        </StepControls>
-      </div>
+        </PlaybackBar>
+      </section>
       <section className="story__steps" aria-label={t('story.region')}>
         <ExplanationSummary {...explanation} />
         <div className="story__scroll">
@@ -91,7 +91,7 @@ function StoryParts({ explanation }: { readonly explanation: RunExplanation }): 
         </div>
       </section>
       <ScreenReaderAnnouncer
-        text={current < 0 ? null : `${count}: ${getMoment(explanation, current).text}`}
+        text={current < 0 ? null : `${count} ${getMoment(explanation, current).text}`}
         playing={playing}
       />
     </>

@@ -2,7 +2,6 @@
 import type { ReactNode } from 'react';
 import { ExplanationSteps } from './ExplanationSteps';
 import { ExplanationSummary } from './ExplanationSummary';
-import { StepControls } from './StepControls';
 import type { RunExplanation } from './useExplanation';
 import { useExplanation } from './useExplanation';
 import { useStoryPosition } from './useStoryPosition';
@@ -14,7 +13,6 @@ function PanelContent({ explanation }: { readonly explanation: RunExplanation })
     <div className="violation">
       <ExplanationSummary {...explanation} />
       <ExplanationSteps {...position} />
-      <StepControls {...position} />
     </div>
   );
 }

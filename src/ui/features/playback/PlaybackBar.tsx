@@ -147,6 +147,7 @@ function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): 
   const { t } = useTranslation();
   useSessionTick();
   const isRound = hasRounds(app.session);
+  const explainNoStep = useStore(app.stores.time, (state) => state.explainNoStep);
   const reason = PAGE_ACTIONS[`event${direction}`].blocked(app);
   return (
     <ActionButton
@@ -158,7 +159,8 @@ function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): 
           variant: 'outlined',
           className: 'transport__round',
         })}
-      disabledReason={reason === null ? null : t(reason)}
+      disabledReason={
+ explainNoStep ? explainNoStep(direction === 'Back' ? -1 : 1) : reason && t(reason)}
     />
   );
 }

@@ -42,6 +42,8 @@ export interface TimeNavigationState {
   readonly gate: Pick<Session, 'advanceTo'> | null;
   /** While a counterexample's story is shown, the step controls move through its steps with this. */
   readonly moveByStep: ((by: 1 | -1) => void) | null;
+  /** Set with `moveByStep`. Says why the story has no step in that direction. */
+  readonly explainNoStep: ((by: 1 | -1) => string | null) | null;
   readonly stopped: BreakpointHit | null;
   readonly sheet: PlaybackDialogId | null;
 }
@@ -55,6 +57,7 @@ export function createTimeNavigationStore(): TimeNavigationStore {
     loop: NO_LOOP,
     gate: null,
     moveByStep: null,
+    explainNoStep: null,
     stopped: null,
     sheet: null,
   }));

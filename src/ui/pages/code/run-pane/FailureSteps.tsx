@@ -6,7 +6,6 @@ import type { TestFailure } from '../../../../assignments/types';
 import type { Explanation } from '../../../../diagnosis/types';
 import { useApp } from '../../../state/context/appContext';
 import { Conclusions, ProgramAppendix } from '../../../features/counterexample/ProgramSteps';
-import { StepControls } from '../../../features/counterexample/StepControls';
 import { StepList } from '../../../features/counterexample/StepList';
 import {
   createStory,
@@ -41,7 +40,7 @@ export function FailureSteps({ failure, cause }: Props): ReactNode {
   const hasRun = story.steps.some(({ event }) => event === session.playhead.event - 1);
   return (
     <div className="failure-steps">
-      <p role="status">{current >= 0 && getMoment(story, current).text}</p>
+      <p role="status">{current >= 0 && (<><b>{t('story.position', { number: current + 1, total: story.steps.length + 1 })}</b> {getMoment(story, current).text}</>)}</p>
       {hasRun ? <StateChanges /> : <p className="state-changes" />}
       <details
         className="disclosure"
@@ -56,9 +55,6 @@ export function FailureSteps({ failure, cause }: Props): ReactNode {
           </div>
         </div>
       </details>
-      <div className="card failure-steps__controls">
-        <StepControls {...position} />
-      </div>
     </div>
   );
 }
