@@ -80,7 +80,7 @@ function StoryParts({ explanation }: { readonly explanation: RunExplanation }): 
         <VersionSwitch {...explanation} />
       </div>
       <section className="story__bar" aria-label={t('app.time')}>
-        <PlaybackBar leaderBar={null}>
+        <PlaybackBar>
           <Button onPress={() => leave()}>{t('story.explore')}</Button>
         </PlaybackBar>
       </section>

@@ -10,7 +10,7 @@ import { useRowBoxes } from '../steps/useRowBoxes';
 const BETWEEN_STEPS = 20;
 
 /**
- * The sheet has a `data-row` element on the first line of each step and of the outcome. Returns null
+ * The sheet has a `data-row` element for each step and for the outcome. Returns null
  * until these have been measured, and while they are hidden.
  */
 export function useStoryLayout(
@@ -20,7 +20,7 @@ export function useStoryLayout(
 ): { readonly layout: StepDiagramLayout; readonly scale: number } | null {
   // The current row is expanded.
   const content = useMemo(() => ({ diagram, current }), [diagram, current]);
-  const boxes = useRowBoxes(sheet, content, '[data-row]')?.boxes;
+  const boxes = useRowBoxes(sheet, content)?.boxes;
   return useMemo(() => {
     if (!boxes?.width || boxes.byKey.size !== diagram.steps.length + 1) return null;
     const ys = [...boxes.byKey.values()].map(({ top, bottom }) => (top + bottom) / 2);

@@ -14,7 +14,9 @@ export function useStoryPlayback({ story, current }: StoryPosition): void {
       stores.player.getState().playing && findPassedStep(story, session.playhead) === last;
     const stops = [
       frames.on('player', () => isPlayingOn() && seekToStep(app, story, last)),
-      stores.player.subscribe((_, before) => !before.playing && isPlayingOn() && app.controls.replay()),
+      stores.player.subscribe(
+        (_, before) => !before.playing && isPlayingOn() && app.controls.replay(),
+      ),
     ];
     return () => stops.forEach((stop) => stop());
   }, [app, session, stores, frames, story]);

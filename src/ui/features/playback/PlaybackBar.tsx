@@ -31,7 +31,7 @@ export const PlaybackDialog = createLazyComponent(
 const AnswerClock = createLazyComponent(async () => (await import('./AnswerClock')).AnswerClock);
 
 interface PlaybackBarProps {
-  readonly leaderBar: ReactNode;
+  readonly leaderBar?: ReactNode;
   /** Placed at the end of the row. */
   readonly children?: ReactNode;
 }
@@ -41,7 +41,7 @@ export function PlaybackBar({ leaderBar, children }: PlaybackBarProps): ReactNod
     <div className="transport card">
       <PlaybackButtons />
       <PlaybackClock />
-      <div className="transport__bar">{leaderBar}</div>
+      {leaderBar && <div className="transport__bar">{leaderBar}</div>}
       <SpeedControl />
       <div className="edge-tabs">
         <BreakpointsButton />
@@ -160,7 +160,8 @@ function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): 
           className: 'transport__round',
         })}
       disabledReason={
- explainNoStep ? explainNoStep(direction === 'Back' ? -1 : 1) : reason && t(reason)}
+        explainNoStep ? explainNoStep(direction === 'Back' ? -1 : 1) : reason && t(reason)
+      }
     />
   );
 }

@@ -11,9 +11,9 @@ interface RowDiagramProps {
   readonly fadesFrom: number | null;
   readonly picked: number | null;
   /** True if only the arrows in `children` should stand out. */
-  readonly fadesArrows: boolean;
+  readonly fadesArrows?: boolean;
   readonly children?: ReactNode;
-  readonly onOpenMessage: (sent: number, anchor: Element) => void;
+  readonly onOpenMessage?: (sent: number, anchor: Element) => void;
 }
 
 export const RowDiagram = memo(function RowDiagram(props: RowDiagramProps): ReactNode {
@@ -21,7 +21,7 @@ export const RowDiagram = memo(function RowDiagram(props: RowDiagramProps): Reac
   const { width, height } = layout;
   const openMessage = ({ target }: MouseEvent): void => {
     const arrow = (target as Element).closest('[data-sent]');
-    if (arrow !== null) onOpenMessage(Number(arrow.getAttribute('data-sent')), arrow);
+    if (arrow !== null) onOpenMessage?.(Number(arrow.getAttribute('data-sent')), arrow);
   };
   const maskImage =
     fadesFrom === null

@@ -20,28 +20,21 @@ interface RowBox {
   readonly end: number;
 }
 
-/** A row may be inside a positioned element. */
-function getTop(element: HTMLElement, sheet: HTMLElement): number {
-  const parent = element.offsetParent as HTMLElement | null;
-  const isNested = parent !== sheet && sheet.contains(parent);
-  return element.offsetTop + (isNested ? getTop(parent!, sheet) : 0);
-}
-
-function measureRow(row: HTMLElement, sheet: HTMLElement, scale: number): RowBox {
+function measureRow(row: HTMLElement, scale: number): RowBox {
   const next = row.nextElementSibling as HTMLElement | null;
-  const getBottom = (one: HTMLElement): number => (getTop(one, sheet) + one.offsetHeight) / scale;
+  const getBottom = (one: HTMLElement): number => (one.offsetTop + one.offsetHeight) / scale;
   const end = getBottom(next?.matches('.steps__comment') ? next : row);
-  return { top: getTop(row, sheet) / scale, bottom: getBottom(row), end };
+  return { top: row.offsetTop / scale, bottom: getBottom(row), end };
 }
 
-function measure(sheet: HTMLElement, lanes: string): RowBoxes {
+function measure(sheet: HTMLElement): RowBoxes {
   const scale = parseFloat(getComputedStyle(sheet).fontSize) / BASE_FONT_PX;
   const rows = [...sheet.querySelectorAll<HTMLElement>('[data-row]')];
   return {
     scale,
-    width: (sheet.querySelector<HTMLElement>(lanes)?.offsetWidth ?? 0) / scale,
+    width: (sheet.querySelector<HTMLElement>('.steps__lanes')?.offsetWidth ?? 0) / scale,
     height: sheet.offsetHeight / scale,
-    byKey: new Map(rows.map((row) => [row.dataset['row'] ?? '', measureRow(row, sheet, scale)])),
+    byKey: new Map(rows.map((row) => [row.dataset['row'] ?? '', measureRow(row, scale)])),
   };
 }
 
@@ -53,18 +46,17 @@ export interface MeasuredRows<Content> {
 
 const identify = (boxes: RowBoxes): string => JSON.stringify({ ...boxes, byKey: [...boxes.byKey] });
 
-/** Measures again when `content` changes, and when the sheet is resized. `lanes` selects an element as wide as the diagram. */
+/** Measures again when `content` changes, and when the sheet is resized. */
 export function useRowBoxes<Content>(
   sheet: RefObject<HTMLElement | null>,
   content: Content,
-  lanes = '.steps__lanes',
 ): MeasuredRows<Content> | null {
   const [measured, setMeasured] = useState<MeasuredRows<Content> | null>(null);
   useLayoutEffect(() => {
     const element = sheet.current;
     if (element === null) return undefined;
     const update = (): void => {
-      const boxes = measure(element, lanes);
+      const boxes = measure(element);
       setMeasured((old) => {
         if (old === null || identify(old.boxes) !== identify(boxes)) return { content, boxes };
         return old.content === content ? old : { content, boxes: old.boxes };
@@ -74,6 +66,6 @@ export function useRowBoxes<Content>(
     const observer = new ResizeObserver(update);
     observer.observe(element);
     return () => observer.disconnect();
-  }, [sheet, content, lanes]);
+  }, [sheet, content]);
   return measured;
 }

@@ -40,7 +40,14 @@ export function FailureSteps({ failure, cause }: Props): ReactNode {
   const hasRun = story.steps.some(({ event }) => event === session.playhead.event - 1);
   return (
     <div className="failure-steps">
-      <p role="status">{current >= 0 && (<><b>{t('story.position', { number: current + 1, total: story.steps.length + 1 })}</b> {getMoment(story, current).text}</>)}</p>
+      <p role="status">
+        {current >= 0 && (
+          <>
+            <b>{t('story.position', { number: current + 1, total: story.steps.length + 1 })}</b>{' '}
+            {getMoment(story, current).text}
+          </>
+        )}
+      </p>
       {hasRun ? <StateChanges /> : <p className="state-changes" />}
       <details
         className="disclosure"
