@@ -228,7 +228,7 @@ test('the counterexample search and its explanation have no violations', FULL, a
   await new WhatIfPage(conclave).findCounterexample(
     'What if a follower can vote twice in one term?',
   );
-  await expect(new ExplanationPanel(conclave).replay).toBeVisible();
+  await expect(new ExplanationPanel(conclave).steps).toBeVisible();
   await expectNoAxeViolations(page, 'explanation');
 });
 

@@ -21,13 +21,13 @@ const VOTES_TWICE: Scenario = {
 test('steps through a counterexample, with the bug and with the correct rule', async ({ page }) => {
   const conclave = new ConclavePage(page);
   const explanation = new ExplanationPanel(conclave);
-  const { position, currentStep } = explanation;
+  const { currentStep } = explanation;
   await page.setViewportSize({ width: 1366, height: 768 });
   await conclave.open(await createShareLink(VOTES_TWICE));
   // A link without a position plays, and stops at the violation.
   await expect(currentStep).toContainText(/^Violation .* were both elected/);
   const total = await explanation.steps.getByRole('listitem').count();
-  await expect(position).toHaveText(`Step ${total} of ${total}`);
+  await expect(explanation.next).toBeDisabled();
   await expect(explanation.markers).toHaveCount(total - 1);
   const tops = await explanation.markers.evaluateAll((all) =>
     all.map((one) => Math.round(one.getBoundingClientRect().y / 10)),
@@ -39,9 +39,9 @@ test('steps through a counterexample, with the bug and with the correct rule', a
 
   // The last step and the violation are the same event.
   await explanation.back.click();
-  await expect(position).toHaveText(`Step ${total - 1} of ${total}`);
+  await expect(currentStep).toHaveText(new RegExp(`^${total - 1}\\. `));
   await page.keyboard.press('ArrowLeft');
-  await expect(position).toHaveText(`Step ${total - 2} of ${total}`);
+  await expect(currentStep).toHaveText(new RegExp(`^${total - 2}\\. `));
   await explanation.next.click();
   await expect(currentStep).toContainText('is elected leader');
   await explanation.step(/has already voted for.* Bug/).click();
@@ -52,7 +52,7 @@ test('steps through a counterexample, with the bug and with the correct rule', a
   await expect(explanation.step(/rejects .* already voted/).first()).toBeVisible();
   await expect(explanation.step(/Bug/)).toHaveCount(0);
   await explanation.withBug.click();
-  await expect(position).toHaveText(`Step ${total} of ${total}`);
+  await expect(currentStep).toHaveText(/^Violation /);
 
   await conclave.chooseFromMenu('Present');
   await expect(page.getByRole('toolbar')).toBeAttached();
@@ -102,15 +102,22 @@ test(
     );
     await expect(explanation.story).toBeVisible();
     await explanation.next.click();
-    await expect(explanation.position).toHaveText(/^Step 1 of/);
+    await expect(explanation.currentStep).toHaveText(/^1\. /);
+    await expect(explanation.back).toBeDisabled();
 
     await page.setViewportSize({ width: 390, height: 844 });
     await explanation.next.click();
-    await expect(explanation.position).toHaveText(/^Step 2 of/);
+    await expect(explanation.currentStep).toHaveText(/^2\. /);
     await expect(explanation.currentStep).toBeInViewport();
     expect((await explanation.cluster.boundingBox())?.height).toBeGreaterThanOrEqual(300);
-    await explanation.replay.click();
-    await expect(explanation.position).toHaveText(/^Step 1 of/);
+
+    // At the violation, Play starts again, and stops there.
+    await explanation.step(/^Violation/).click();
+    await explanation.play.click();
+    await expect(conclave.button('Pause')).toBeVisible();
+    await expect(explanation.step(/^Violation/)).not.toHaveAttribute('aria-current', 'step');
+    await expect(explanation.play).toBeVisible();
+    await expect(explanation.currentStep).toHaveText(/^Violation /);
   },
 );
 

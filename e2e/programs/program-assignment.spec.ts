@@ -107,10 +107,10 @@ test(
     expect(Math.min(cluster.width, cluster.height)).toBeGreaterThanOrEqual(360);
 
     await expect(editor.runPane).toContainText(/Step (\d+) of \1/);
-    await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
+    await editor.runPane.getByRole('button', { name: 'Previous step' }).click();
     await expect(editor.runPane).not.toContainText(/Step (\d+) of \1/);
     await expect(editor.handlerLines).toContainText(['ELECTION(state']);
-    await editor.runPane.getByRole('button', { name: 'Back', exact: true }).click();
+    await editor.runPane.getByRole('button', { name: 'Previous step' }).click();
     await expect(editor.handlerLines).toContainText(['init:', 'onStart(state']);
 
     await page.setViewportSize({ width: 1366, height: 500 });

@@ -104,11 +104,9 @@ export class ExplanationPanel {
   readonly text: Locator;
   readonly steps: Locator;
   readonly currentStep: Locator;
-  /** "Step 5 of 8" */
-  readonly position: Locator;
   readonly markers: Locator;
   readonly arrows: Locator;
-  readonly replay: Locator;
+  readonly play: Locator;
   readonly back: Locator;
   readonly next: Locator;
   readonly explore: Locator;
@@ -126,13 +124,11 @@ export class ExplanationPanel {
     this.text = page.locator('.story__steps, .violation');
     this.steps = page.getByRole('list', { name: 'Steps', exact: true });
     this.currentStep = this.steps.locator('li:has([aria-current="step"])');
-    const controls = page.locator('.step-controls');
-    this.position = controls.getByRole('paragraph');
     this.markers = page.locator('.story-steps .seq__mark');
     this.arrows = page.locator('.story-steps .seq__arrow');
-    this.replay = controls.getByRole('button', { name: 'Replay' });
-    this.back = controls.getByRole('button', { name: 'Back' });
-    this.next = controls.getByRole('button', { name: 'Next' });
+    this.play = conclave.button('Play');
+    this.back = conclave.button('Previous step');
+    this.next = conclave.button('Next step');
     this.explore = conclave.button('Explore run');
     this.backToSteps = conclave.button('Back to the steps');
     this.backToChecks = conclave.button('Back to Checks');
