@@ -16,6 +16,7 @@ import {
   createViolation,
 } from '../properties/rewindableState';
 import type { RewindableMap } from '../properties/rewindableState';
+import { isStartOrRestart } from '../properties/stepAccessors';
 import type { CheckerRunInfo, Property } from '../properties/types';
 import type { AssignmentPropertyId } from './types';
 
@@ -46,7 +47,6 @@ interface Definition {
 const RESTART_GRACE_TIMEOUTS = 2;
 
 const listSends = ({ effects }: Step) => effects.filter((effect) => effect.do === 'send');
-const isStart = ({ event }: Step): boolean => event.kind === 'start' || event.kind === 'restart';
 
 const defineInitiatorWins = (end: WinningId): Definition => ({
   claim: `The only leader that a node may name is the initiator with the ${end} ID.`,
@@ -119,7 +119,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
     start: ({ createMap }) => {
       const decisions = createMap<NodeId, NodeId | null>();
       return ({ step, node, leader }) => {
-        const before = isStart(step) ? null : (decisions.get(node) ?? null);
+        const before = isStartOrRestart(step) ? null : (decisions.get(node) ?? null);
         decisions.set(node, leader);
         if (before === null || before === leader) return null;
         return `${formatNode(node)} changed its leader from ${formatNode(before)} to ${formatNode(leader ?? '`null`')}`;
@@ -157,7 +157,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
         if (!isNewLeader || leader !== node) return null;
         if (
           candidates.length > 1 &&
-          !isStart(step) &&
+          !isStartOrRestart(step) &&
           (step.before as ProgramNodeState).leader === node
         )
           return `${formatNode(node)} entered term ${term} and still names itself as the leader, although it has not won that term`;
@@ -180,7 +180,7 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
       return ({ step, node, term, leader, isNewLeader }) => {
         if (!isNewLeader || leader === null) return null;
         if (leader === node) wins.set(`${node} ${term}`, true);
-        if (isStart(step) || wins.get(`${leader} ${term}`)) return null;
+        if (isStartOrRestart(step) || wins.get(`${leader} ${term}`)) return null;
         return `${formatNode(node)} named ${formatNode(leader)} as its leader in term ${term}, but ${formatNode(leader)} had not named itself the leader in that term`;
       };
     },
@@ -192,11 +192,11 @@ const DEFINITIONS: Readonly<Record<AssignmentPropertyId, Definition>> = {
       // A crash may lose a term that no other node can have seen.
       const revealed = createMap<NodeId, number>();
       return ({ step, node, term }) => {
-        const before = (isStart(step) ? revealed : current).get(node) ?? term;
+        const before = (isStartOrRestart(step) ? revealed : current).get(node) ?? term;
         current.set(node, term);
         if (listSends(step).length > 0) revealed.set(node, term);
         if (term >= before) return null;
-        return isStart(step)
+        return isStartOrRestart(step)
           ? `${formatNode(node)} had sent messages in term ${before}, but restarted in term ${term}`
           : `${formatNode(node)} went from term ${before} back to term ${term}`;
       };
@@ -231,7 +231,7 @@ export function createAssignmentProperty(id: AssignmentPropertyId, timeoutUs: Mi
           const { node, event } = step;
           if (node === null || step.after === null) return null;
           const { leader, term = 0 } = step.after as ProgramNodeState;
-          const before = isStart(step) ? null : (step.before as ProgramNodeState | null);
+          const before = isStartOrRestart(step) ? null : (step.before as ProgramNodeState | null);
           const isNewLeader =
             leader !== before?.leader || (leader === node && term !== (before.term ?? 0));
           const from = event.kind === 'deliver' ? step.from : null;

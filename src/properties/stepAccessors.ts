@@ -24,6 +24,9 @@ export function readNodeTransitionOfKind<S>(step: Step, kind: string): NodeTrans
   return isOfKind ? readNodeTransition<S>(step) : null;
 }
 
+export const isStartOrRestart = ({ event }: Step): boolean =>
+  event.kind === 'start' || event.kind === 'restart';
+
 /** Extracts the workload's parameters from the run's parameters. */
 export function readWorkloadParams<P>(params: object): P {
   return (params as { readonly workload: P }).workload;

@@ -2,7 +2,7 @@
 import type { ServerLog } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 
-function findCommitIndex({ lastIndex, snapshotIndex = 0, getEntry }: ServerLog): number {
+export function findCommitIndex({ lastIndex, snapshotIndex = 0, getEntry }: ServerLog): number {
   let index = lastIndex;
   while (index > snapshotIndex && getEntry(index)?.isCommitted !== true) index--;
   return index;

@@ -18,10 +18,10 @@ import {
   listServers,
 } from '../../../properties/raftStoreChecks';
 import { createRewindableMap } from '../../../properties/rewindableState';
-import { findSentMessages } from '../../../properties/stepAccessors';
+import { findSentMessages, isStartOrRestart } from '../../../properties/stepAccessors';
 import type { FaultStats } from '../../../properties/types';
 import type { ClientState, Params } from '../protocol/types';
-import { getClientTransition, isStartOrRestart } from './stateAccessors';
+import { getClientTransition } from './stateAccessors';
 
 /** True if the message answers the pending SessionCreate or SessionRenew request. */
 function isAwaitedSessionReply({ awaited, renewal }: ClientState, message: AnyMessage): boolean {

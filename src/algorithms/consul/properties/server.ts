@@ -15,11 +15,11 @@ import {
 } from '../../../properties/raftStoreChecks';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
 import type { RewindableMap } from '../../../properties/rewindableState';
-import { findSentMessages } from '../../../properties/stepAccessors';
+import { findSentMessages, isStartOrRestart } from '../../../properties/stepAccessors';
 import type { NodeTransition } from '../../../properties/stepAccessors';
 import type { Log, RaftState } from '../../raft/protocol/types';
 import type { AcquireReply, Command, Params, ServerState, SessionReply } from '../protocol/types';
-import { getServerTransition, isStartOrRestart } from './stateAccessors';
+import { getServerTransition } from './stateAccessors';
 
 export const consistentDatabases = defineProperty({
   id: 'K1',

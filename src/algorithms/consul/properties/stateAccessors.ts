@@ -9,6 +9,3 @@ export const getServerTransition = (step: Step): NodeTransition<ServerState> | n
 
 export const getClientTransition = (step: Step): NodeTransition<ClientState> | null =>
   readNodeTransitionOfKind(step, 'candidate');
-
-export const isStartOrRestart = ({ event }: Step): boolean =>
-  event.kind === 'start' || event.kind === 'restart';

@@ -10,13 +10,11 @@ import { describeLongestPause } from '../../../properties/describeFaults';
 import { createFailoverProperty } from '../../../properties/election/failoverProperty';
 import { explainForAnyParams, listParamSets } from '../../../properties/paramHistory';
 import { createRewindableMap, createRewindableValue } from '../../../properties/rewindableState';
+import { isStartOrRestart } from '../../../properties/stepAccessors';
 import type { FaultStats } from '../../../properties/types';
 import type { GetReply, Params, WriteReply } from '../protocol/types';
 import { SERVER, describeLostLease, getCandidateTransition } from './stateAccessors';
 import { formatClaimants } from '../../../properties/formatClaimants';
-
-const isStartOrRestart = ({ event }: Step): boolean =>
-  event.kind === 'start' || event.kind === 'restart';
 
 /**
  * Returns the reply delivered in this step if it matches the candidate's pending request, otherwise

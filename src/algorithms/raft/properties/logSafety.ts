@@ -5,15 +5,10 @@
 import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
+import { isStartOrRestart } from '../../../properties/stepAccessors';
 import { SAFETY_ASSUMPTIONS } from './safetyAssumptions';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
-import {
-  getCommonPrefixLength,
-  getEntry,
-  getTransition,
-  isCompacted,
-  isStartOrRestart,
-} from './stateAccessors';
+import { getCommonPrefixLength, getEntry, getTransition, isCompacted } from './stateAccessors';
 
 export const leaderAppendOnly = defineProperty({
   id: 'R2',

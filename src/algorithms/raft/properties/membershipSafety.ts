@@ -6,16 +6,11 @@ import type { NodeId } from '../../../engine/protocol';
 import { formatNode } from '../../../lib/nodeNames';
 import { defineProperty } from '../../../properties/defineProperty';
 import { createRewindableMap } from '../../../properties/rewindableState';
+import { isStartOrRestart } from '../../../properties/stepAccessors';
 import type { ActiveConfiguration, Configuration, Log, RaftParams } from '../protocol/types';
 import { SAFETY_ASSUMPTIONS } from './safetyAssumptions';
 import { isMoreThanIdleHeartbeat } from './skipIdleHeartbeats';
-import {
-  getCommonPrefixLength,
-  getEntry,
-  getTransition,
-  isCompacted,
-  isStartOrRestart,
-} from './stateAccessors';
+import { getCommonPrefixLength, getEntry, getTransition, isCompacted } from './stateAccessors';
 
 const CONFIGURATION_PREFIX = '{"members":';
 

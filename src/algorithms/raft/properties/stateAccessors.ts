@@ -39,10 +39,6 @@ export function getNewLeaderTransition(step: Step): Transition | null {
   return wasLeader && sameTerm ? null : transition;
 }
 
-export function isStartOrRestart({ event }: Step): boolean {
-  return event.kind === 'start' || event.kind === 'restart';
-}
-
 export function getDurableState(step: Step, node: string): PersistentState {
   return step.world.node(node).durable as PersistentState;
 }

@@ -11,6 +11,7 @@ import type {
 import { findPlainRules } from '../../../lessons/plainRules';
 import { groupBy } from '../../../lib/collections/groupBy';
 import { getRunHistory } from '../../../narration/runHistoryIndex';
+import { findCommitIndex } from '../../../narration/violations/logChangeSteps';
 import type { RunView } from '../../../session/types';
 import { NO_VALUE_TEXT } from '../inspector/node/formatStateValue';
 import { diffVariables } from '../inspector/node/variableDiff';
@@ -73,12 +74,6 @@ function listVariableChanges(run: RunView, node: NodeId, { before, after }: Step
   return [{ what: 'badge', name, ...values }, ...changes];
 }
 
-function findLastCommitted({ lastIndex, snapshotIndex = 0, getEntry }: ServerLog): number {
-  let index = lastIndex;
-  while (index > snapshotIndex && getEntry(index)?.isCommitted !== true) index--;
-  return index;
-}
-
 function listLogChanges(run: RunView, node: NodeId, { within }: Step): ValueChange[] {
   const { presentation, kinds } = run.algorithm;
   const { logs } = presentation;
@@ -94,10 +89,10 @@ function listLogChanges(run: RunView, node: NodeId, { within }: Step): ValueChan
   };
   const changes = [
     compare('logEnd', (log) => log.lastIndex),
-    compare('logCommitted', findLastCommitted),
+    compare('logCommitted', findCommitIndex),
   ];
   // Committed entries stay, so the search is short.
-  const first = Math.max(findLastCommitted(old), now.snapshotIndex ?? 0) + 1;
+  const first = Math.max(findCommitIndex(old), now.snapshotIndex ?? 0) + 1;
   for (let index = first; index <= Math.min(old.lastIndex, now.lastIndex); index++) {
     const term = old.getEntry(index)?.term;
     if (term !== undefined && term !== now.getEntry(index)?.term)
