@@ -146,8 +146,8 @@ function StepButton({ direction }: { readonly direction: 'Back' | 'Forward' }): 
   const app = useApp();
   const { t } = useTranslation();
   useSessionTick();
-  const isRound = hasRounds(app.session);
   const explainNoStep = useStore(app.stores.time, (state) => state.explainNoStep);
+  const isRound = hasRounds(app.session) && explainNoStep === null;
   const reason = PAGE_ACTIONS[`event${direction}`].blocked(app);
   return (
     <ActionButton
