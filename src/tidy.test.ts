@@ -108,7 +108,7 @@ const REQUIRED_FILES = [
 ];
 /** The layout in ARCHITECTURE.md. */
 const ENTRY_POINT =
-  /^(index|scenarios|exercise|decisions|diagrams|plainRules|embedded|metrics)\.ts$/;
+  /^(index|scenarios|exercise|decisions|diagrams|plainRules|why|embedded|metrics)\.ts$/;
 const ALLOWED_PATH =
   /^(README\.md$|lessons\/(lesson|practice).*json$|(protocol|presentation|scenarios|properties|fuzz|tests)\/)/;
 

@@ -9,6 +9,7 @@ export type * from './types/commandTypes';
 export type * from './types/decisionTypes';
 export type * from './types/diagramTypes';
 export type * from './types/plainRuleTypes';
+export type * from './types/whyTypes';
 export type * from './types/detectionTypes';
 export type * from './types/eventConditionTypes';
 export type * from './types/layerTypes';

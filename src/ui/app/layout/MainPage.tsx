@@ -11,6 +11,7 @@ import { ClusterStage } from '../../features/stage/Stage';
 import { LazyTextAlternative } from '../../features/stage/LazyTextAlternative';
 import { LeaderBar } from '../../features/leader-bar/LeaderBar';
 import { Caption } from '../../features/caption/Caption';
+import { useWhyOnSelection } from '../../features/why/useWhyOnSelection';
 import { useMainCaption } from '../../features/caption/useCaption';
 import { FaultButtons } from '../../features/actions/FaultButtons';
 import { SendWriteButton } from '../../features/actions/SendWriteButton';
@@ -326,6 +327,7 @@ function Cluster({ hasBanner }: { readonly hasBanner: boolean }): ReactNode {
 
 function CaptionAndActions(): ReactNode {
   const caption = useMainCaption();
+  useWhyOnSelection();
   const isLimited = useGuide(({ seenBy, isPuzzle }) => seenBy ?? isPuzzle);
   // A lesson has the fault buttons in its task. In one node's view, they would tell what is down.
   if (useLessonLayout() === 'focused' || isLimited) return <Caption content={caption} />;

@@ -50,6 +50,7 @@ export type PageTexts = Record<`${'key' | 'button'}.${PageActionId}`, string> &
   typeof import('../../../i18n/en/code/programEditor').programEditorTexts &
   typeof import('../../../i18n/en/code/programSteps').programStepsTexts &
   typeof import('../../../i18n/en/code/pythonProgress').pythonProgressTexts &
+  typeof import('../../../i18n/en/why').whyTexts &
   typeof import('../../../i18n/en/rules').ruleTexts &
   typeof import('../../../i18n/en/stepCard').stepCardTexts &
   typeof import('../../../i18n/en/simulate/scenarioLibrary').scenarioLibraryTexts &

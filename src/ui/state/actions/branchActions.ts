@@ -7,7 +7,6 @@ import { getSettleUs } from '../../../session/settleTime';
 import type { App } from '../context/appContext';
 import { getActiveApp, getComparison, getShownApp } from '../context/currentMode';
 import type { OpenCause } from '../modes/modeTransitions';
-import { selectNode } from '../stores/selectionStore';
 import type { Run } from './replaceRun';
 import { replaceRun } from './replaceRun';
 import type { Playhead, RunView } from '../../../session/types';
@@ -52,7 +51,7 @@ function openBranch(from: App, derive: (cluster: App) => RunBranch): readonly Ap
   if (from === app) app.stores.view.setState({ replacedRun });
   // The script's speed suits only the moment that it shows.
   if (pace !== session.scenario.view?.pace) app.stores.player.setState({ pace });
-  selectNode(app.stores.selection, node);
+  app.stores.selection.setState({ node });
   comparison?.showBranch(app, runs);
   router.showBranch({
     start: scenario.branch === undefined ? null : playhead,

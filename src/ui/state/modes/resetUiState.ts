@@ -2,7 +2,7 @@
 import { closeActionMenu } from '../stores/actionMenuStore';
 import { resetBreakpoints } from '../stores/breakpointStore';
 import type { RunStores } from '../stores/createRunStores';
-import { clearSelection, selectNode } from '../stores/selectionStore';
+import { clearSelection } from '../stores/selectionStore';
 import { clearPlaybackLoop } from '../stores/timeNavigationStore';
 import { NO_STEP_FILTER } from '../stores/stepsStore';
 import type { Mode } from './modeTransitions';
@@ -38,7 +38,7 @@ export function resetHiddenPage(stores: RunStores, kind: Mode['kind']): void {
   const { panel } = stores.view.getState();
   const { node } = stores.selection.getState();
   resetRunState(stores);
-  if (kind === 'program') selectNode(stores.selection, node);
+  if (kind === 'program') stores.selection.setState({ node });
   resetModeState(stores, kind === 'program');
   if (kind === 'program' || kind === 'counterexample') stores.view.setState({ panel });
 }

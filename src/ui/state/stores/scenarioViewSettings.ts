@@ -3,7 +3,6 @@
  * settings when it is shared.
  */
 import type { SavedViewSettings } from '../../../scenario/types';
-import { selectNode } from './selectionStore';
 import type { RunStores } from './createRunStores';
 
 export function applyScenarioViewSettings(
@@ -14,7 +13,7 @@ export function applyScenarioViewSettings(
   if (view?.seats !== undefined) stores.view.setState({ positions: view.seats });
   stores.view.setState({ seenBy: view?.seenBy });
   stores.player.setState({ pace: view?.pace ?? 'auto' });
-  if (view?.select !== undefined) selectNode(stores.selection, view.select);
+  if (view?.select !== undefined) stores.selection.setState({ node: view.select });
   if (view?.explain !== undefined)
     stores.view.setState({ panel: 'violation', explained: view.explain });
   else if (view?.windowMs !== undefined) stores.view.setState({ panel: 'steps' });

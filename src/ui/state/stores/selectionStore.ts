@@ -5,6 +5,8 @@ import type { NodeId } from '../../../engine/protocol';
 
 export interface SelectionState {
   readonly node: NodeId | null;
+  /** Counts the user's selections of a node. Each asks why the node is in its role. */
+  readonly picks: number;
   /** The nodes that the next partition cuts off, in the order of selection. */
   readonly partitionGroup: readonly NodeId[];
   /**
@@ -25,6 +27,7 @@ export type SelectionStore = StoreApi<SelectionState>;
 export function createSelectionStore(): SelectionStore {
   return createStore<SelectionState>(() => ({
     node: null,
+    picks: 0,
     partitionGroup: [],
     message: null,
     pointed: null,
@@ -32,9 +35,9 @@ export function createSelectionStore(): SelectionStore {
   }));
 }
 
-/** Selects a node and deselects any message. */
+/** Selects a node for the user, and deselects any message. */
 export function selectNode(selection: SelectionStore, node: NodeId | null): void {
-  selection.setState({ node, message: null });
+  selection.setState(({ picks }) => ({ node, picks: picks + 1, message: null }));
 }
 
 /** Selects a message and deselects any node. */

@@ -11,6 +11,7 @@ import { describeNodeForScreenReader } from '../../../../narration/describeNode'
 import { selectNode } from '../../../state/stores/selectionStore';
 import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { GlossaryText } from '../../glossary/GlossaryText';
+import { WhySection } from '../../why/WhyAnswer';
 import { describeNeighbors } from '../../../lib/labels/describeNeighbors';
 import { findCurrentLeader } from '../../../state/player/quickNodeActions';
 import { usePhraseFormatter } from '../../../lib/translateCaptions';
@@ -64,6 +65,7 @@ export function NodeDetailsPanel(): ReactNode {
         </p>
       </div>
       {neighbors.length > 0 && <p className="muted node__aside">{neighbors.join(' ')}</p>}
+      <WhySection node={id} />
       <OverridesSection node={node} />
       <NodeLeaseSection node={node} />
       <VariablesSection key={id} node={node} />

@@ -1,0 +1,69 @@
+/** Tests Why?: a selected node's answer, the step behind it, and the way back. */
+import { getBox } from '../support/geometry';
+import { LessonPage } from '../support/lessonPageObject';
+import { openRun } from '../support/openRun';
+import { expect, FULL, test } from '../support/playwrightFixtures';
+import { PresentationPage } from '../support/presentationPageObject';
+
+test.use({ reducedMotion: 'reduce' });
+
+test(
+  'a lecture returns to its place from the step that explains a role',
+  FULL,
+  async ({ page }) => {
+    const conclave = await openRun(page, '#learn=bully');
+    const lesson = new LessonPage(conclave);
+    await lesson.goToScene('All nodes agree');
+    await new PresentationPage(conclave).enter();
+    await conclave.expectLeader('n4');
+    await conclave.expectPlaying(false);
+    const box = await getBox(conclave.stage);
+    await conclave.node('n2').click();
+    for (const key of ['Backspace', 'PageDown']) {
+      await expect(conclave.caption).toContainText(
+        'n2 follows n4. It started an election, but got OK',
+      );
+      await conclave.button('Show that step').click();
+      await expect(conclave.caption).toContainText('On OK: wait for COORDINATOR');
+      await conclave.expectNoLeader();
+      expect(await getBox(conclave.stage)).toEqual(box);
+      await page.keyboard.press(key);
+      await conclave.expectLeader('n4');
+      await expect(lesson.title).toHaveText('All nodes agree');
+    }
+  },
+);
+
+test('an answer keeps the focus, and ends when the run moves', FULL, async ({ page }) => {
+  const conclave = await openRun(page, '#scenario=raft/split-vote');
+  await conclave.expectPlaying(false);
+  await page.keyboard.press('PageDown');
+  await conclave.expectLeader('n5');
+  await page.keyboard.press('PageDown');
+  await conclave.expectCrashed('n5');
+  await conclave.node('n3').press('Enter');
+  const answer = 'n3 still follows n5. It has not noticed that n5 crashed.';
+  await expect(conclave.caption).toHaveText(answer);
+  await conclave.button('Show that step').press('Enter');
+  await expect(conclave.button('Return')).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(conclave.caption).toHaveText(answer);
+  await conclave.button('See as n3').press('Enter');
+  await expect(conclave.caption).toHaveText('n3 follows n5. The run started that way.');
+  await page.keyboard.press('PageDown');
+  await expect(conclave.caption).toContainText('What n3 knows');
+});
+
+test('no answer is given while a question is open', FULL, async ({ page }) => {
+  const conclave = await openRun(page, '#learn=bully');
+  const lesson = new LessonPage(conclave);
+  await lesson.goToScene('All nodes agree');
+  await conclave.expectLeader('n4');
+  await conclave.node('n2').click();
+  await expect(conclave.button('Show that step')).toBeVisible();
+  await lesson.goToScene('Restart of the highest node');
+  await expect(lesson.skip).toBeVisible();
+  await conclave.node('n2').click();
+  await conclave.expectSelected('n2');
+  await expect(page.locator('.why')).toHaveCount(0);
+});
