@@ -15,10 +15,10 @@ import { listFormerResponses } from '../../lessons/questions/listFormerResponses
 import { getNumberTolerance, isCorrectResponse } from '../../lessons/questions/responses';
 import { getExplanation, getOpeningText } from '../../lessons/sceneTexts';
 import { findEarlierRules, widenToQuestion } from '../../lessons/sceneSteps';
+import { hashRun } from '../../lessons/templates/instanceIdentity';
 import { hasRounds } from '../../narration/rounds/rounds';
 import { findRandomSetting } from '../../scenario/findRandomSetting';
 import { findInitialLogsWarning } from '../../scenario/validation/initialLogsWarning';
-import { omitTexts } from '../../scenario/editing/scenarioKeys';
 import type { Playhead, Session } from '../../session/types';
 import { createSession } from '../../session/createSession';
 import { getClockUs } from '../../session/clockTime';
@@ -128,9 +128,6 @@ function findStart(loaded: LoadedLessonScene): Playhead | null {
   return dryRun.from;
 }
 
-const formatRun = ({ scenario }: LoadedLessonScene): string =>
-  JSON.stringify(omitTexts(scenario, 'view'));
-
 /** Students see all figures at once, so none may show a run past the start of a question about it. */
 function findFigurePosition(
   scenes: readonly LoadedLessonScene[],
@@ -139,7 +136,7 @@ function findFigurePosition(
 ): Playhead {
   return scenes
     .filter((one) => one !== own && one.scene.ask && !one.scene.textOnly)
-    .filter((one) => formatRun(one) === formatRun(own))
+    .filter((one) => hashRun(one) === hashRun(own))
     .flatMap((one) => findStart(one) ?? [])
     .reduce((first, start) => (start.event < first.event ? start : first), from);
 }

@@ -1,14 +1,10 @@
 /** Finds the runs that a student saw, if the homework was edited after it was handed out. */
 import type { LoadedLesson } from '../../lessons/readLesson';
 import type { HomeworkSubmission } from '../../lessons/submission';
-import { hashInstance } from '../../lessons/templates/instanceIdentity';
+import { hashRun } from '../../lessons/templates/instanceIdentity';
 import { findMismatchedScenes } from './scoreSubmission';
 import type { InstanceScene, StudentInstance } from './studentInstance';
 import { createStudentInstance } from './studentInstance';
-
-/** If only the computed answer differs, the author has corrected the key, and the correction counts. */
-const hasOtherRun = (earlier: InstanceScene, { scene, scenario }: InstanceScene): boolean =>
-  hashInstance(scene, earlier.scenario) !== hashInstance(scene, scenario);
 
 const hasSameColumns = ({ scene: a }: InstanceScene, { scene: b }: InstanceScene): boolean =>
   !a.ask === !b.ask && !a.task === !b.task;
@@ -43,7 +39,8 @@ export async function findSeenInstance(
     instance = instance.map((scene) => {
       const seen = earlier.value.find(({ questionId }) => questionId === scene.questionId);
       if (seen === undefined || unseen.includes(seen) || !mismatched.includes(scene)) return scene;
-      const fits = hasSameColumns(seen, scene) && hasOtherRun(seen, scene);
+      // If only the computed answer differs, the author has corrected the key, and the correction counts.
+      const fits = hasSameColumns(seen, scene) && hashRun(seen) !== hashRun(scene);
       return fits ? withPointsOf(scene, seen) : scene;
     });
   }

@@ -34,7 +34,7 @@ export function getInstanceKey(
 
 /** Leaves out texts, points, tolerances and the ticked option, which an author may correct after handing out the lesson. */
 export function hashInstance(
-  { ask, pool, title, textOnly }: LessonScene,
+  { ask, pool, title, textOnly }: Pick<LessonScene, 'ask' | 'pool' | 'title' | 'textOnly'>,
   scenario: Scenario,
 ): string {
   const { v: _v, ...run } = omitTexts(scenario, 'view');
@@ -43,3 +43,7 @@ export function hashInstance(
     .toString(16)
     .padStart(8, '0');
 }
+
+/** Is equal for scenes that show the same run, whatever they ask. */
+export const hashRun = ({ scenario }: { readonly scenario: Scenario }): string =>
+  hashInstance({ title: '' }, scenario);
