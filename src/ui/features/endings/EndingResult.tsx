@@ -3,8 +3,8 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useTimeFormatter } from '../../../i18n/initTranslations';
 import { listStatusIntervals, mergeIntervals } from '../../../measure/statusHistory';
-import type { Endings, Harm } from '../../../narration/endings/findEndings';
-import type { Trial } from '../../../narration/endings/trials';
+import type { Endings, Harm } from './search/findEndings';
+import type { Trial } from './search/trials';
 import { hasRounds } from '../../../narration/rounds/rounds';
 import { formatSpan } from '../../../narration/steps/rowLabels';
 import { formatNodes } from '../../../narration/steps/rowTemplate';
@@ -12,7 +12,7 @@ import { useApp } from '../../state/context/appContext';
 
 /** The shares of the bar before the election, and after the latest change of any row. */
 const LEAD_IN = 0.08;
-const TAIL = 0.24;
+const TAIL = 0.27;
 
 /** All bars of a list have one time axis. */
 export function EndingBar({ trial, endings }: { trial: Trial; endings: Endings }): ReactNode {

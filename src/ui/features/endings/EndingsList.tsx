@@ -5,9 +5,7 @@ import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { endingsTexts } from '../../../i18n/en/endings';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import type { Ending } from '../../../narration/endings/findEndings';
-import { MAX_RUNS, getHarm } from '../../../narration/endings/findEndings';
-import { holdsMessages } from '../../../session/moves/playedMoves';
+import { MAX_RUNS, getHarm } from './search/findEndings';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import { TextWithNames } from '../glossary/TextWithNames';
@@ -19,12 +17,6 @@ import { useSweep } from './useSweep';
 import './endings.css';
 
 registerUiTranslations(endingsTexts);
-
-interface EndingsListProps {
-  readonly onChoose?: (() => void) | undefined;
-  /** Adds a button that closes the list. */
-  readonly onClose?: () => void;
-}
 
 function Notes({ sweep: { rows, counts, original } }: { readonly sweep: Sweep }): ReactNode {
   const { t } = useTranslation();
@@ -42,15 +34,11 @@ function Notes({ sweep: { rows, counts, original } }: { readonly sweep: Sweep })
   return <p className="endings__note">{notes.filter(Boolean).join(' ')}</p>;
 }
 
-function Rows({ sweep, onChoose }: EndingsListProps & { readonly sweep: Sweep }): ReactNode {
+function Rows({ sweep }: { readonly sweep: Sweep }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
   const { original, rows } = sweep;
   const chosen = findChoice(app.session)?.ending;
-  const choose = (ending: Ending): void => {
-    chooseEnding(app, sweep, ending);
-    onChoose?.();
-  };
   return (
     <ul className="endings__rows">
       <li>
@@ -77,7 +65,7 @@ function Rows({ sweep, onChoose }: EndingsListProps & { readonly sweep: Sweep })
             className="endings__row"
             data-alarm={isAlarming(ending) || undefined}
             aria-current={ending === chosen}
-            onClick={() => choose(ending)}
+            onClick={() => chooseEnding(app, sweep, ending)}
           >
             <b className="endings__letter">{getLetter(at)}</b>{' '}
             <span className="endings__cause">
@@ -96,7 +84,8 @@ function Rows({ sweep, onChoose }: EndingsListProps & { readonly sweep: Sweep })
   );
 }
 
-export function EndingsList({ onChoose, onClose }: EndingsListProps): ReactNode {
+/** With `onClose`, the list has a title bar. Without it, the panel around the list has one. */
+export function EndingsList({ onClose }: { readonly onClose?: () => void }): ReactNode {
   const { t } = useTranslation();
   const { session } = useApp();
   const titleId = useId();
@@ -112,16 +101,19 @@ export function EndingsList({ onChoose, onClose }: EndingsListProps): ReactNode 
   return (
     <section ref={root} className="endings" tabIndex={-1} aria-labelledby={titleId}>
       <header>
-        <h3 id={titleId}>{t('endings.title')}</h3>
+        <h3 id={titleId} className={onClose ? undefined : 'visually-hidden'}>
+          {t('endings.title')}
+        </h3>
         <p role="status" data-has-rows={sweep !== null}>
           {found === null && t('endings.trying')}
-          {found === 'none' && t(holdsMessages(session) ? 'endings.held' : 'endings.none')}
+          {found === 'none' &&
+            t(session.world.holding.length > 0 ? 'endings.held' : 'endings.none')}
           {sweep && t('endings.tried', { count: sweep.counts.tried })}{' '}
           {sweep?.rows[0] && t('endings.choose')}
         </p>
         {onClose && <Button label={t('endings.close')} icon={X} iconSize={16} onPress={onClose} />}
       </header>
-      {sweep && <Rows sweep={sweep} onChoose={onChoose} />}
+      {sweep && <Rows sweep={sweep} />}
       {sweep && <Notes sweep={sweep} />}
     </section>
   );

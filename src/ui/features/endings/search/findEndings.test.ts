@@ -1,13 +1,13 @@
 /** Checks the endings against runs that are opened from their links, as a user would. */
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../engine/protocol';
-import { RandomStream } from '../../lib/seededRandomStream';
-import { getStatusAfter } from '../../measure/statusHistory';
-import { createSession } from '../../session/createSession';
-import { openScenarioDocument } from '../../session/testing/runScenarioDocument';
-import type { Playhead, RunView, Session } from '../../session/types';
-import { findElection } from '../outcomes/findElection';
-import { listOutcomes } from '../outcomes/findOutcomes';
+import type { Command } from '../../../../engine/protocol';
+import { RandomStream } from '../../../../lib/seededRandomStream';
+import { getStatusAfter } from '../../../../measure/statusHistory';
+import { createSession } from '../../../../session/createSession';
+import { openScenarioDocument } from '../../../../session/testing/runScenarioDocument';
+import type { Playhead, RunView, Session } from '../../../../session/types';
+import { findElection } from '../../../../narration/outcomes/findElection';
+import { listOutcomes } from '../../../../narration/outcomes/findOutcomes';
 import type { Endings } from './findEndings';
 import { MAX_ENDINGS, MAX_RUNS, findEndings } from './findEndings';
 import { addFault, listLosses } from './trials';
@@ -147,6 +147,13 @@ it('varies the same election before, during and after it, without later faults o
 it('finds nothing where no election is held', async () => {
   const commands = [{ atMs: 100, do: 'crash', node: 'n1' }];
   expect(sweep(await openScenarioDocument({ ...BULLY, commands }))).toBeNull();
+});
+
+it('finds nothing while held messages keep the election from finishing', async () => {
+  const commands = [...BULLY.commands, { atMs: 1055, do: 'hold', kinds: ['messages'] }];
+  const run = await openScenarioDocument({ ...BULLY, commands });
+  run.seekUs(1_055_000);
+  expect(sweep(run)).toBeNull();
 });
 
 it('stops at the limit, and counts the faults that it has not tried', async () => {
