@@ -164,6 +164,25 @@ test('the cluster, the caption and the bar each have their own space', FULL, asy
   });
 });
 
+test('the bar counts, and has room for every control', FULL, async ({ page }) => {
+  await page.setViewportSize({ width: 1024, height: 768 });
+  const conclave = await openRaftRun(page, 'rest');
+  const presentation = new PresentationPage(conclave);
+  const { toolbar } = presentation;
+  await presentation.enter();
+  await presentation.crashLeader.click();
+  await expect(toolbar).toContainText(/0 messages since n\d crashed/);
+  await page.keyboard.press('-');
+  await expect(toolbar).toContainText('0.5×');
+  await page.keyboard.press('Shift+Equal');
+  await expect(toolbar).not.toContainText('0.5×');
+  for (const screen of [null, PHONE]) {
+    if (screen) await presentation.resize(screen);
+    expect(await toolbar.evaluate((bar) => bar.scrollWidth - bar.clientWidth)).toBe(0);
+    expect((await getBox(conclave.leaderBar)).width).toBeGreaterThan(100);
+  }
+});
+
 test.describe('with a fake clock', () => {
   test.use({ isolatedContext: true });
 

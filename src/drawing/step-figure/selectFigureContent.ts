@@ -254,9 +254,19 @@ export function selectFigureContent(run: RunView, subject: FigureSubject): Figur
   // A message in flight can be read without a replay.
   for (const flight of flights) getInFlightMessageAppearance(run, flight);
   const onEdges = hasEdges(getClusterTopology(run));
-  return told === null || subject.of === 'question'
-    ? selectQuestionContent(run, pointed, onEdges)
-    : selectStepContent(run, told, onEdges);
+  if (told === null || subject.of === 'question')
+    return selectQuestionContent(run, pointed, onEdges);
+  const content = selectStepContent(run, told, onEdges);
+  const isCommand = told.own.some((event) => run.trace.kind(event) === 'command');
+  if (subject.of !== 'step' || !subject.keepsFlights || !isCommand) return content;
+  const notable = flights.filter((one) => isBetweenNodes(one) && isNotableMessage(run, one));
+  if (notable.length > MAX_DENSE_ARROWS) return content;
+  const kept = weigh(
+    run,
+    'main',
+    notable.map(({ sent }) => readMessage(run, sent)),
+  );
+  return { ...content, messages: omitRepeats([...kept, ...content.messages], onEdges) };
 }
 
 /** Adds other messages in flight as light arrows: the picked one, or a few if the user wants all labeled. */

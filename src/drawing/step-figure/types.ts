@@ -11,6 +11,8 @@ export type FigureSubject =
       readonly of: 'step';
       /** Take the place of the step's own events. */
       readonly events?: readonly number[];
+      /** If the step is a command, also names the messages in flight, from which a class predicts its effect. */
+      readonly keepsFlights?: boolean;
     }
   /** One event: by default the last, if the playhead is at its time. */
   | { readonly of: 'event'; readonly event?: number }

@@ -18,7 +18,8 @@ export const compareTexts = {
   'compare.other.param': 'a different value of “{{name}}”',
   'compare.go': 'Compare {{run}} with {{names, list}}',
   'compare.notReady': 'Choose a different value first.',
-  'compare.inLesson': 'Exit the lesson before you compare this run.',
+  'compare.withheld':
+    'Compare is not available in graded work, or while a question or task is open.',
 
   'compare.names': '{{names, list}}',
   'compare.leave': 'Exit comparison',

@@ -37,12 +37,14 @@ export function CompareDialog(): ReactNode {
   const { t } = useTranslation();
   const own = useMainApp();
   const offered = useSettingsOptions(own.session.scenario);
-  const isLesson = useGuide(({ ownsRun }) => ownsRun);
+  const isWithheld = useGuide(
+    ({ ownsRun, canBranch, forbidsExploring }) => ownsRun && (!canBranch || forbidsExploring),
+  );
   const others =
     useComparison()
       ?.sides.slice(1)
       .map(({ app }) => getEntryOf(app.session.scenario).id) ?? [];
-  if (isLesson) return <p>{t('compare.inLesson')}</p>;
+  if (isWithheld) return <p>{t('compare.withheld')}</p>;
   if (others.length + 1 >= MAX_COMPARED_CLUSTERS)
     return <p>{t('compare.full', { count: MAX_COMPARED_CLUSTERS })}</p>;
   if (offered === null) return <p>{t('setup.loading')}</p>;

@@ -18,7 +18,8 @@ import type { Scenario } from '../../../scenario/types';
 import type { ComparedCluster } from '../../../session/alignComparedClusterLeaders';
 import { isTiedToRun } from '../../../session/commands/faultIntent';
 import type { ActiveComparison, App } from '../../state/context/appContext';
-import { getComparison } from '../../state/context/currentMode';
+import { openSceneAsBranch } from '../../state/actions/branchActions';
+import { getComparison, getShownApp } from '../../state/context/currentMode';
 import { captureRun } from './exitComparison';
 import { loadClusters, openAsGiven } from './openClusters';
 import { startComparison } from './startComparison';
@@ -46,7 +47,8 @@ export async function compareAllFive(own: App): Promise<void> {
     1000 * FIVE_WAYS_FAULT_MS - 1000,
     'open',
   );
-  app?.stores.view.setState({ replacedRun });
+  // A branch has its own way back.
+  if (app?.stores.branch.getState() === null) app.stores.view.setState({ replacedRun });
   app?.controls.changed('edited');
 }
 
@@ -86,10 +88,13 @@ export function chooseDetectionMs(
 
 /** Adds clusters beside the open run or comparison. `keepsTiming` leaves their failure detection as it is. */
 export async function addClusters(
-  own: App,
+  from: App,
   scenarios: readonly Scenario[],
   keepsTiming: boolean,
 ): Promise<void> {
+  const { ownsRun, isProjected } = from.guide.getState();
+  if ((ownsRun || isProjected) && from.stores.branch.getState() === null) openSceneAsBranch(from);
+  const own = getShownApp(from);
   const runs = getComparison(own)?.sides.map(({ app }) => app.session) ?? [own.session];
   const all = await loadClusters(own, [...runs.map((run) => run.toScenario()), ...scenarios]);
   if (all === null) return;

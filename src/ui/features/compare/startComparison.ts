@@ -268,8 +268,12 @@ export function startComparison(
     stores.view.setState({ positions: {} });
   }
   if (!isExercise) together.seekUs(Math.max(together.playhead.us, ledUs + SETTLED_US));
+  const { isProjected } = own.guide.getState();
+  // A class sees the faults happen.
+  const faultUs = together.commands[0]?.us ?? 0;
+  if (isProjected && faultUs > 0) together.seekUs(Math.min(together.playhead.us, faultUs - 1));
   showComparison(own, compared.value, {
-    playing: cause === 'open' && !isExercise && !prefersReducedMotion(),
+    playing: cause === 'open' && !isExercise && !isProjected && !prefersReducedMotion(),
     cause,
   });
   stores.view.setState({ replacedRun });

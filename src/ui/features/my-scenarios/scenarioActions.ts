@@ -68,7 +68,9 @@ const afterOpening =
 
 /** In the order of the menu. */
 export const SCENARIO_ACTIONS = {
-  present: afterOpening((app) => app.modes.togglePresentation(app)),
+  present: afterOpening((app) => {
+    if (!app.guide.getState().isProjected) app.modes.togglePresentation(app);
+  }),
   slides: afterOpening(() => pageStore.setState({ dialog: 'slides' })),
   share: afterOpening(() => pageStore.setState({ dialog: 'share' })),
   duplicate,

@@ -1,12 +1,11 @@
 /** The bar below a presentation. It holds every control, tooltip and notice, so that none covers the picture. */
-import { Pause, Play, StepBack, StepForward } from 'lucide-react';
+import { Pause, Play, SlidersHorizontal, StepBack, StepForward } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { MAX_LABELED_CLUSTERS } from '../../../drawing/leader-bar/comparisonSummary';
 import { Button } from '../../components/Button';
 import { SectionBoundary } from '../../components/ErrorBoundary';
-import { formatShortcut } from '../../lib/keyboardShortcuts';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
 import { ActionButton } from '../actions/ActionButton';
@@ -17,7 +16,12 @@ import { isPlainExercise } from './exerciseRounds';
 import { PresentationMenu } from './PresentationMenu';
 import { getPresentedCaption } from './presentedRun';
 import { usePresenterFaults } from './usePresenterFaults';
-import { runClickerAction } from './runClickerAction';
+import { stepBack, stepForward } from './stepButtons';
+import { describeMessageCount } from './describeMessageCount';
+import { useCanExplore } from '../../state/context/canExplore';
+import { useSeenBy } from '../../state/context/seenBy';
+import { pageStore } from '../../state/stores/globalUiStore';
+import { presentationStore } from '../../state/stores/presentationStore';
 import { TruthNote } from '../notices/TruthNote';
 import './presentationBar.css';
 
@@ -31,17 +35,13 @@ export function PresentationBar(): ReactNode {
   // The faults on offer would tell what is down.
   const seenBy = useStore(app.guide, (guide) => guide.seenBy);
   const hasTime = useStore(app.guide, (guide) => !guide.isPuzzle);
+  const speed = useStore(presentationStore, (state) => state.speed);
   useSessionTick();
   return (
     <>
       <div className="present-bar__controls card" role="toolbar" aria-label={t('present.bar')}>
         <div className="present-bar__steps">
-          <Button
-            label={t('present.back')}
-            icon={StepBack}
-            shortcut={formatShortcut({ keys: ['PageUp'] })}
-            onPress={() => runClickerAction(app, 'back')}
-          />
+          <Button label={t('button.storyBack')} icon={StepBack} onPress={() => stepBack(app)} />
           {hasTime && (
             <ActionButton
               action="toggle"
@@ -53,24 +53,27 @@ export function PresentationBar(): ReactNode {
             />
           )}
           <Button
-            label={t('present.on')}
+            label={t('button.storyForward')}
             icon={StepForward}
-            shortcut={formatShortcut({ keys: ['PageDown'] })}
-            onPress={() => runClickerAction(app, 'on')}
+            onPress={() => void stepForward(app)}
           />
         </div>
         {hasTime && (
           <div className="present-bar__status">
-            <b>{t(playing || moving ? 'present.playing' : 'present.paused')}</b>
+            <b>{t(playing || moving ? 'present.playing' : 'present.paused')}</b>{' '}
+            <span aria-live="polite">{speed !== 1 && t('present.speed', { speed })}</span>
             <PlaybackClock />
           </div>
         )}
         {hasTime && !isCompared && !isPlainExercise(app) && (
-          <div className="present-bar__leaders">
-            <SectionBoundary name="strip">
-              <LeaderBar isPresented />
-            </SectionBoundary>
-          </div>
+          <>
+            <div className="present-bar__leaders">
+              <SectionBoundary name="strip">
+                <LeaderBar isPresented />
+              </SectionBoundary>
+            </div>
+            <MessageCount />
+          </>
         )}
         {/* These clusters have no captions to ask the question. */}
         {sides.length > MAX_LABELED_CLUSTERS && (
@@ -88,10 +91,33 @@ export function PresentationBar(): ReactNode {
   );
 }
 
+/** Keeps its room while it is empty, so that the leader bar keeps its width. */
+function MessageCount(): ReactNode {
+  const { t } = useTranslation();
+  const app = useApp();
+  useStore(app.guide);
+  useSeenBy();
+  useSessionTick();
+  const count = describeMessageCount(app);
+  return (
+    <p className="present-bar__count" data-tip={count && t('present.countTip')}>
+      {count && (
+        <>
+          <b>{count.messages}</b> <span>{count.since}</span>
+        </>
+      )}
+    </p>
+  );
+}
+
 function FaultButtons(): ReactNode {
+  const isOpen = useStore(pageStore, ({ dialog }) => dialog === 'whatIf');
   return (
     <div className="present-bar__faults">
       <TruthNote />
+      {useCanExplore() && (
+        <ActionButton action="whatIf" showLabel icon={SlidersHorizontal} expanded={isOpen} />
+      )}
       {/* The index is the key, so that Partition keeps the focus when it becomes Heal. */}
       {usePresenterFaults().map(({ run, label, ...fault }, index) => (
         <Button key={index} {...fault} onPress={run}>

@@ -2,16 +2,18 @@
 import {
   Ellipsis,
   GalleryVertical,
+  Gauge,
   ListOrdered,
   Minimize,
   NotebookText,
   PanelRight,
   Maximize,
+  SlidersHorizontal,
   X,
 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
-import { DropdownButton, MenuItem, Submenu } from '../../components/Menu';
+import { DropdownButton, MenuChoices, MenuItem, Submenu } from '../../components/Menu';
 import { getPageWidthAdjustedForTextSize } from '../../lib/pageWidth';
 import { useApp } from '../../state/context/appContext';
 import { useComparison } from '../../state/context/currentMode';
@@ -25,10 +27,13 @@ import { usePresenterFaults } from './usePresenterFaults';
 import { useIsQuizOpen } from '../../state/stores/quizStore';
 import { canBranch, canRedo } from '../../state/actions/branchActions';
 import { getLessonStore } from '../../state/stores/lessonStore';
+import { canExplore } from '../../state/context/canExplore';
+import { presentationStore } from '../../state/stores/presentationStore';
+import { PRESENTATION_SPEEDS } from './presentationSpeed';
 import { enterFullscreen, exitFullscreen, isFullscreen } from './fullscreen';
 
 /** Below this page width, presentationBar.css hides the fault buttons. */
-const FAULT_BUTTONS_MIN_PX = 880;
+const FAULT_BUTTONS_MIN_PX = 992;
 
 export function PresentationMenu(): ReactNode {
   const { t } = useTranslation();
@@ -56,6 +61,7 @@ function Items(): ReactNode {
     <>
       {!isPuzzle && getPageWidthAdjustedForTextSize() < FAULT_BUTTONS_MIN_PX && (
         <>
+          <PageActionMenuItem action="whatIf" icon={SlidersHorizontal} />
           {faults.map(({ run, ...fault }) => (
             <MenuItem key={fault.label} {...fault} onAction={run} />
           ))}
@@ -79,6 +85,19 @@ function Items(): ReactNode {
           onAction={() => goToLessonScene(app, rulesAt, active?.at)}
         />
       )}
+      {!isPuzzle && (
+        <Submenu label={t('pace.group')} icon={Gauge}>
+          <MenuChoices
+            label={t('present.speeds')}
+            choices={PRESENTATION_SPEEDS.map((speed) => ({
+              id: String(speed),
+              label: t('present.speed', { speed }),
+            }))}
+            selected={String(presentationStore.getState().speed)}
+            onSelect={(id) => presentationStore.setState({ speed: Number(id) })}
+          />
+        </Submenu>
+      )}
       {offersPanels && (
         <PageActionMenuItem
           action="steps"
@@ -93,6 +112,7 @@ function Items(): ReactNode {
         />
       )}
       {isSingle && canBranch(app) && <PageActionMenuItem action="quizMe" />}
+      {canBranch(app) && canExplore(app) && <PageActionMenuItem action="compare" />}
       <PageActionMenuItem action="scenarios" />
       <PageActionMenuItem action="share" />
       <PageActionMenuItem action="notes" icon={NotebookText} />

@@ -65,7 +65,8 @@ function handleClickerKey(app: App, click: ClickerAction): boolean {
   const { stores } = app;
   const { moving } = stores.tool.getState();
   if ((pageStore.getState().dialog ?? 'whatIf') !== 'whatIf') return false;
-  if (click === 'dark' && !pageStore.getState().singleKeys) return false;
+  if (['dark', 'faster', 'slower'].includes(click) && !pageStore.getState().singleKeys)
+    return false;
   // While a node is being moved, the arrow keys and Enter control that instead.
   const isFree = moving === null;
   if (click !== 'dark' && click !== 'start' && !isFree) return false;

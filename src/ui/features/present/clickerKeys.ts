@@ -1,6 +1,6 @@
 /**
- * Maps the keys that presentation clickers and keyboards send to next, back and black screen. They
- * work in both the audience window and the presenter's window.
+ * Maps the keys that presentation clickers and keyboards send to next, back, speed and black screen.
+ * They work in both the audience window and the presenter's window.
  */
 
 /**
@@ -8,7 +8,15 @@
  * already paused. `start` is the remote's "start slide show" key. `return` leaves a branch, and
  * otherwise goes back.
  */
-export type ClickerAction = 'on' | 'back' | 'return' | 'pause' | 'dark' | 'start';
+export type ClickerAction =
+  | 'on'
+  | 'back'
+  | 'return'
+  | 'pause'
+  | 'dark'
+  | 'start'
+  | 'faster'
+  | 'slower';
 
 const CLICKER_ACTION_BY_KEY: { readonly [key: string]: ClickerAction } = {
   PageDown: 'on',
@@ -23,6 +31,9 @@ const CLICKER_ACTION_BY_KEY: { readonly [key: string]: ClickerAction } = {
   '.': 'dark',
   b: 'dark',
   B: 'dark',
+  '+': 'faster',
+  '=': 'faster',
+  '-': 'slower',
   // F5 starts the slide show in presentation software, and would otherwise reload this page.
   F5: 'start',
 };
@@ -48,7 +59,7 @@ export function listenForClickerKeys(handler: (click: ClickerAction) => boolean)
     if (key === 'Tab') isTabbing = true;
     const click = CLICKER_ACTION_BY_KEY[key];
     if (click === undefined || altKey || ctrlKey || metaKey || event.defaultPrevented) return;
-    if (event.shiftKey && key !== 'F5') return;
+    if (event.shiftKey && key !== 'F5' && click !== 'faster') return;
     const element = target instanceof Element && target !== document.body ? target : null;
     // Such a panel keeps only the arrow keys of its sliders.
     const isShared = element?.closest('[data-shares-keys]');

@@ -1,4 +1,4 @@
-/** Remembers where a presentation stood before a rewind, so that a branch can return there. */
+/** Remembers where a presentation stood before a rewind, so that Backspace can return there. */
 import { isAfter } from '../../../measure/positions';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
@@ -20,6 +20,8 @@ interface Bookmark {
   readonly place: Place;
   /** Where Next was last pressed since the rewind. */
   advancedFrom?: Place;
+  /** True if the remote has gone back since, for which some remotes send Backspace. */
+  isByRemote?: boolean;
 }
 
 let bookmark: Bookmark | null = null;
@@ -58,6 +60,11 @@ export function rememberPlace(app: App): void {
   if (place !== null && !isRewound()) bookmark = { app, place };
 }
 
+export function recordStepBack(app: App): void {
+  rememberPlace(app);
+  if (bookmark !== null) bookmark.isByRemote = true;
+}
+
 export function forgetPlace(): void {
   bookmark = null;
 }
@@ -80,6 +87,13 @@ export function undoRewind(): void {
   seekToStop(app.session, playhead);
   getLessonStore(app).setState({ active: lesson });
   app.controls.pause();
+}
+
+/** Undoes a look at an earlier moment, such as a click on the leader bar. Returns false if there was none. */
+export function returnFromSeek(): boolean {
+  if (bookmark?.isByRemote || !isRewound()) return false;
+  undoRewind();
+  return true;
 }
 
 /** Any key or click may rewind, and playback resumes the presentation. Returns a function that stops watching. */

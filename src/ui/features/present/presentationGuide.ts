@@ -10,12 +10,14 @@ import {
   readPresentedComment,
   isPredicting,
 } from './presentedRun';
+import { isBetweenScenes } from './presentedSteps';
 import { exitFullscreen, isFullscreen } from './fullscreen';
 
 export const presentationGuide: GuideLayer = (below) => ({
   ...below,
   audience: 'class',
   getCaption: (app) => {
+    if (isBetweenScenes(app)) return undefined;
     const own = below.getCaption(app);
     // A stop has a title, and may join the comments of several steps.
     const comment = !own || own.isWritten ? readPresentedComment(app) : undefined;
@@ -39,6 +41,7 @@ export const presentationGuide: GuideLayer = (below) => ({
   afterFault: 'pause',
   onReturn: undoRewind,
   isProjected: true,
+  getSpeed: () => presentationStore.getState().speed,
   chooseLayout: undefined,
 });
 

@@ -35,7 +35,7 @@ import {
   playTo,
   seekToStop,
 } from './stopNavigation';
-import { forgetPlace, recordAdvance, rememberPlace } from './lecturePlace';
+import { forgetPlace, recordAdvance, recordStepBack } from './lecturePlace';
 import { presentationStore } from '../../state/stores/presentationStore';
 
 /**
@@ -80,7 +80,7 @@ export function stepPresentationBack(app: App): void {
   const { active } = getLessonStore(app).getState();
   if (getPendingPresentationStep(app) === 'wait') return;
   // A key in the notes window is no input to this one.
-  rememberPlace(app);
+  recordStepBack(app);
   if (active === null) {
     if (isPlainExercise(app)) app.controls.stepToRound(findPreviousRound);
     else if (stores.time.getState().moveByStep !== null) app.controls.skipBack();

@@ -3,9 +3,18 @@ import { leaveBranchAtStart, returnFromBranch } from '../../state/actions/branch
 import type { App } from '../../state/context/appContext';
 import { getActiveApp } from '../../state/context/currentMode';
 import { returnFromStep } from '../why/whyStore';
+import { selectNode } from '../../state/stores/selectionStore';
 import type { ClickerAction } from './clickerKeys';
+import { returnFromSeek } from './lecturePlace';
+import { changePresentationSpeed } from './presentationSpeed';
 import { presentationGuide } from './presentationGuide';
 import { clearBlackScreen, offerRedo, toggleBlackScreen } from './presentationNavigation';
+
+/** The explanation of a selected node would replace every later caption. A panel or a scene may need the selection. */
+function dismissSelectedNode({ session, stores }: App): void {
+  if (stores.view.getState().panel === null && session.scenario.view?.select === undefined)
+    selectNode(stores.selection, null);
+}
 
 export function runClickerAction(app: App, click: ClickerAction): void {
   const { stores, controls } = app;
@@ -13,12 +22,14 @@ export function runClickerAction(app: App, click: ClickerAction): void {
   const shown = app.guide.getState();
   // The notes window already presents while this one does not.
   const guide = shown.isProjected || shown.coversInspector ? shown : presentationGuide(shown);
+  if (click === 'faster' || click === 'slower') return changePresentationSpeed(click);
   // Any key of the remote leads back from the step that explains a role.
   const isMove = click !== 'start' && click !== 'dark';
   if (isMove && returnFromStep(app)) return void clearBlackScreen();
   if (click === 'start' || (click === 'return' && returnFromBranch(app))) return;
   if (click === 'dark') return toggleBlackScreen(app);
-  if (clearBlackScreen()) return;
+  if (clearBlackScreen() || (click === 'return' && returnFromSeek())) return;
+  dismissSelectedNode(app);
   if (click === 'back' || click === 'return') {
     if (leaveBranchAtStart(app)) offerRedo(getActiveApp(app));
     else guide.back(app);

@@ -77,7 +77,7 @@ export function openRunInBranch(from: App, run: Run, at?: Playhead): App {
   return app;
 }
 
-/** Opens a lesson's scene as a branch without a fault, and without the scene's time limit. */
+/** Opens a lesson's scene or a presented run as a branch, without a fault and without its time limit. */
 export function openSceneAsBranch(app: App): void {
   openBranch(app, ({ session }) => {
     const { untilMs: _end, ...run } = session.toScenario();

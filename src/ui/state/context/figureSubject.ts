@@ -9,5 +9,6 @@ export function getFigureSubject(app: App): FigureSubject | undefined {
   if (playing || moving) return undefined;
   // Each step of a story is one event.
   const isEvent = app.stores.time.getState().moveByStep !== null || getStepOptions(app).everyEvent;
-  return app.guide.getState().figure ?? { of: isEvent ? 'event' : 'step' };
+  const { figure, isProjected } = app.guide.getState();
+  return figure ?? (isEvent ? { of: 'event' } : { of: 'step', keepsFlights: isProjected });
 }

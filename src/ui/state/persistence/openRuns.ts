@@ -71,18 +71,32 @@ function chooseApp(
   return program !== undefined && (showsCode ?? getModePage(now) === 'code') ? 'code' : 'simulate';
 }
 
+/** What a presenter opens covers the presented run, and so does a revision of a lesson's scene. A URL replaces it. */
+function opensInBranch(app: App, cause: OpenCause, history: BrowserHistoryMode): boolean {
+  const { isProjected, canBranch, ownsRun } = getShownApp(app).guide.getState();
+  const isOther = cause === 'open' || (cause === 'revise' && ownsRun);
+  return (
+    isProjected && canBranch && isOther && history === 'push' && !pageStore.getState().loadError
+  );
+}
+
 function showRun(
-  { router }: App,
+  app: App,
   run: Run,
   cause: OpenCause,
+  history: BrowserHistoryMode,
   at?: number,
   showsCode?: boolean,
 ): App {
+  const { router } = app;
   const shown = router.shown.getState();
-  const id = chooseApp(router.apps[shown], run.scenario, cause, showsCode);
+  const isBranch = opensInBranch(app, cause, history);
+  const id = isBranch ? 'branch' : chooseApp(router.apps[shown], run.scenario, cause, showsCode);
   replaceRun(router.apps[id], run, cause, at);
   const endsError = cause === 'revise' && pageStore.getState().loadError !== null;
-  if (cause === 'open' || id !== shown || endsError) router.show(id, cause);
+  // Starting the run adds the history entry.
+  if (isBranch) router.showBranch({ start: null, undetecting: [] }, 'revisit');
+  else if (cause === 'open' || id !== shown || endsError) router.show(id, cause);
   // The checks load with the schema, which a first visit does not need.
   if (linkCodec !== null) linkCodec.showScenarioWarnings(run);
   else if (run.scenario !== DEFAULT_SCENARIO)
@@ -118,7 +132,7 @@ export async function loadScenario(
   const algorithm = await loadScenarioCode(scenario);
   return () => {
     if (algorithm === null) return null;
-    const app = showRun(origin, { scenario, algorithm }, cause);
+    const app = showRun(origin, { scenario, algorithm }, cause, historyMode);
     if (panel !== undefined) app.stores.view.setState({ panel });
     if (from === 'firstLeader') seekToEndOfFirstElection(app.session);
     startRun(app, !staysPaused && shouldPlay(app, scenario), historyMode);
@@ -139,7 +153,7 @@ export async function loadAtPosition(
     if (algorithm === null) return null;
     if (cause === 'scene' && getComparison(origin)?.restart(scenario, position, beside))
       return origin;
-    const app = showRun(origin, { scenario, algorithm }, cause, position.event);
+    const app = showRun(origin, { scenario, algorithm }, cause, historyMode, position.event);
     advanceToTimeOf(app.session, position);
     startRun(app, false, historyMode);
     compare?.(app, true, 'revise');
@@ -179,8 +193,16 @@ export async function loadRunLink(
       !router.apps.simulate.guide.getState().collectsScenes;
     const { showsCode = router.shown.getState() === 'code' || hasRoomForCode } = entry;
     const position = at?.event ?? scenario.view?.at;
-    const savedAs = saving ? saving.resumeSaving(router.apps.simulate, savedId, loaded) : null;
-    const app = showRun(origin, { ...loaded, savedAs }, 'open', position, showsCode && !savedAs);
+    const isSaved = saving && !opensInBranch(origin, 'open', historyMode);
+    const savedAs = isSaved ? saving.resumeSaving(router.apps.simulate, savedId, loaded) : null;
+    const app = showRun(
+      origin,
+      { ...loaded, savedAs },
+      'open',
+      historyMode,
+      position,
+      showsCode && !savedAs,
+    );
     // The page may have unloaded before it wrote the comparison's entry.
     const { replacedRun = historyMode === 'again' ? replacedRunStore.read() : null } = entry;
     app.stores.view.setState({ replacedRun });

@@ -170,10 +170,12 @@ export function createPlaybackDriver(ports: PlaybackDriverDependencies): Playbac
     }
     return true;
   };
-  const unsubscribe = frames.on(
-    'player',
-    (frame) => continueSeek() || animation.advance(frame.elapsedMs) || advancePlayback(frame),
-  );
+  const unsubscribe = frames.on('player', (frame) => {
+    const elapsedMs = frame.elapsedMs * (ports.guide.getState().getSpeed?.() ?? 1);
+    return (
+      continueSeek() || animation.advance(elapsedMs) || advancePlayback({ ...frame, elapsedMs })
+    );
+  });
   const unsubscribeTick = tickWhilePlaying(ports, () => goalUs);
 
   return {

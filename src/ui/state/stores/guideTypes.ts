@@ -115,6 +115,8 @@ interface Faults<App> {
 interface Appearance {
   /** Everything is enlarged for a room. */
   readonly isProjected: boolean;
+  /** Returns a factor on the speed of steps and of playback. */
+  readonly getSpeed?: () => number;
   /** True if only the user's moves advance the run. The page then shows no time, and has no playback. */
   readonly isPuzzle?: boolean;
   /** True if the task is about a write that the user has yet to send. */
@@ -157,5 +159,6 @@ export interface GuideReader {
     | 'allowsCommand'
     | 'collectsScenes'
     | 'isProjected'
+    | 'getSpeed'
   >;
 }

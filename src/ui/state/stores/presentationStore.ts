@@ -8,11 +8,14 @@ interface PresentationState {
   readonly guide: StoredGuideLayer | null;
   /** True while the presenter has blanked the screen. */
   readonly dark: boolean;
+  /** A factor on the speed of steps and of playback. */
+  readonly speed: number;
 }
 
 export const presentationStore = createStore<PresentationState>(() => ({
   guide: null,
   dark: false,
+  speed: 1,
 }));
 
 /** What this tab was presenting when the page unloaded. */

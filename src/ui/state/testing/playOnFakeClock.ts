@@ -13,9 +13,9 @@ const FRAME_MS = 50;
 const READABLE_MS = 2200;
 const noop = (): void => undefined;
 
-export function playOnFakeClock(session: Session) {
+export function playOnFakeClock(session: Session, speed = 1) {
   const stores = createRunStores();
-  const guide = { getState: () => runGuide };
+  const guide = { getState: () => ({ ...runGuide, getSpeed: () => speed }) };
   let paint: (wallMs: number) => void = noop;
   let wallMs = 0;
   const frames = createFrameLoop({

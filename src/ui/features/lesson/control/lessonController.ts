@@ -66,11 +66,16 @@ export function openLesson(
 
 /**
  * Opens or restarts scene `at` of the current lesson. If the learner came from a question,
- * `questionIndex` is the scene to return to.
+ * `questionIndex` is the scene to return to. With `waits`, a step does not play by itself.
  */
-export function goToLessonScene(app: App, at: number, questionIndex: number | null = null): void {
+export function goToLessonScene(
+  app: App,
+  at: number,
+  questionIndex: number | null = null,
+  waits = false,
+): void {
   const { active } = getLessonStore(app).getState();
-  if (active !== null) void openScene(app, active, at, { questionIndex });
+  if (active !== null) void openScene(app, active, at, { questionIndex, waits });
 }
 
 /**
@@ -139,13 +144,14 @@ interface OpenSceneOptions {
   readonly entry?: 'push' | 'keep';
   /** If true, the lesson scene opens at its end, with the answer revealed. */
   readonly seen?: boolean;
+  readonly waits?: boolean;
 }
 
 async function openScene(
   app: App,
   { loaded, instance, id, tried, responses }: OpenedLesson,
   at: number,
-  { questionIndex = null, entry = 'keep', seen = false }: OpenSceneOptions = {},
+  { questionIndex = null, entry = 'keep', seen = false, waits }: OpenSceneOptions = {},
 ): Promise<void> {
   const lesson = getLessonStore(app);
   // `app` may belong to the previous scene's comparison.
@@ -212,7 +218,7 @@ async function openScene(
   if (playhead !== undefined) updateLessonProgress(app);
   const playsAtOnce = opened.isNarrated && scene.scene.continues && !isRunWithheld(opened);
   // Opening the run may have started or ended a comparison.
-  if (didOpen && last === null && playsAtOnce) playStep(getActiveApp(learn));
+  if (didOpen && last === null && playsAtOnce && !waits) playStep(getActiveApp(learn));
 }
 
 /** Makes the saved moves again, one by one, so that Undo can take each of them back. */
