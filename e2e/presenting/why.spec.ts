@@ -54,13 +54,15 @@ test('an answer keeps the focus, and ends when the run moves', FULL, async ({ pa
   await expect(conclave.caption).toContainText('What n3 knows');
 });
 
-test('no answer is given while a question is open', FULL, async ({ page }) => {
+test('a lesson on a phone answers, but not while a question is open', FULL, async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
   const conclave = await openRun(page, '#learn=bully');
   const lesson = new LessonPage(conclave);
   await lesson.goToScene('All nodes agree');
   await conclave.expectLeader('n4');
   await conclave.node('n2').click();
-  await expect(conclave.button('Show that step')).toBeVisible();
+  await conclave.button('Show that step').click();
+  await conclave.button('Return').click();
   await lesson.goToScene('Restart of the highest node');
   await expect(lesson.skip).toBeVisible();
   await conclave.node('n2').click();

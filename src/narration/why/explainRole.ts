@@ -1,7 +1,7 @@
 /** Answers "Why is this node in its role?" at the playhead, with the role and the first cause that applies. */
 import type { NodeId, NodeView } from '../../engine/protocol';
 import { formatNode } from '../../lib/nodeNames';
-import { getClusterStatus, listServers } from '../../measure/clusterStatus';
+import { getClusterStatus } from '../../measure/clusterStatus';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import { findMissedNews, findMissingMajority, findStoppage } from './faultCauses';
@@ -29,9 +29,9 @@ function findAnswer(
   if (stoppage || !up) return [up ? 'is paused' : 'is down', stoppage];
   const { roles, texts } = run.algorithm.presentation;
   const word = texts.en[roles[node.role]?.word ?? ''] ?? node.role;
-  // A client's belief only says which server it calls.
-  const isClient = !node.candidate && !listServers(run).includes(id);
-  const role = isClient
+  // A service's server or client is not in the election, whatever it believes.
+  const isOutside = !node.candidate;
+  const role = isOutside
     ? word && `has the role “${word}”`
     : describeRole(run, node, word, isOwnView);
   const all = getRunHistory(run)
@@ -39,9 +39,11 @@ function findAnswer(
     .filter((one) => 'node' in one && one.node === id);
   const facts = all.slice(all.findLastIndex(({ fact }) => fact === 'up') + 1);
   const changes = belief.leader === null ? ['belief', 'role', 'attempt'] : ['belief'];
-  const since = facts.findLast(({ fact }) => (isClient ? ['role'] : changes).includes(fact))?.event;
+  const since = facts.findLast(({ fact }) =>
+    (isOutside ? ['role'] : changes).includes(fact),
+  )?.event;
   if (since === undefined) return [role, null];
-  if (isClient) return [role, explainChange(run, node, since)];
+  if (isOutside) return [role, explainChange(run, node, since)];
   const leads = belief.leader === id;
   const news = isOwnView ? null : findMissedNews(run, node, since);
   if (news) return [`still ${describeRole(run, node, word, true)}`, news];

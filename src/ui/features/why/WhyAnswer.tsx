@@ -90,7 +90,7 @@ function AnswerView({
 }): ReactNode {
   useLayoutFlag('why', place === 'caption');
   return (
-    <div className={`why why--${place}`}>
+    <div className={`why why--${place}`} data-has-node={answer.node !== undefined}>
       <p dir="auto" data-caption={place === 'caption' || undefined}>
         <GlossaryText text={answer.text} hasBoldNodes />
       </p>
