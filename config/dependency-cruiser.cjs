@@ -160,6 +160,7 @@ const ALLOWED_IMPORTS = {
       DISPLAY_UNIT,
       '^src/scenario/(findRandomSetting|validation/initialLogsWarning|exercise/definitions)\\.ts$',
       '^src/scenario/library/(algorithmEntries|scenarioLibrary)\\.ts$',
+      '^src/scenario/(limits|links/shareLink)\\.ts$',
       SHARED_TYPES,
       ...modulePaths('session', 'narration', 'drawing', 'render', 'i18n', 'styles', 'lib'),
       ...modulePaths('lessons', 'measure', 'comments'),

@@ -1,7 +1,8 @@
 /** Scenes that tell one run in steps: those that continue the previous scene, and still pictures. */
 import type { NodeId } from '../engine/protocol';
+import { omitTexts } from '../scenario/editing/scenarioKeys';
 import { msToUs } from '../scenario/parsing/timeUnits';
-import type { Problem } from '../scenario/types';
+import type { Problem, Scenario } from '../scenario/types';
 import { findSeenByWarning } from '../scenario/validation/seenByWarning';
 import type { ValidationProblemCollector } from '../scenario/validation/semanticValidation';
 import type { Playhead } from '../session/types';
@@ -207,4 +208,25 @@ export function validateSceneSteps(lesson: Lesson, found: ValidationProblemColle
         `Remove "${key}" or "continues".`,
       );
   }
+}
+
+/**
+ * Returns the scenario to run for a lesson scene: without its title and description, with the
+ * scene's view settings, and ending at `end`.
+ */
+export function buildLessonSceneScenario(
+  scenario: Scenario,
+  { select, messages, replicas, minimal, pace }: SceneViewSettings = {},
+  end: Playhead | null,
+): Scenario {
+  const { point } = scenario;
+  const run = { ...omitTexts(scenario), ...(point && { point }) };
+  const view = {
+    ...(select !== undefined && { select }),
+    ...(messages !== undefined && { messages }),
+    ...(replicas && { replicas }),
+    ...(minimal && { minimal }),
+    ...(pace !== undefined && { pace }),
+  };
+  return { ...run, view, ...(end !== null && { untilMs: end.us / 1000 }) };
 }

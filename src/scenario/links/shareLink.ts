@@ -10,7 +10,9 @@ import type {
   SimulatorVersions,
   Problem,
   Result,
+  RunInShareLink,
 } from '../types';
+import { omitSpeakerNotes } from './omitSpeakerNotes';
 import type { JsonObject } from '../copyAsPlainJson';
 import type { ShareLinkKind } from './urlFragmentCodec';
 import {
@@ -175,4 +177,12 @@ export function validateDecodedLink(
   if (!scenario.ok) return scenario;
   const rest = { ...(at && { at }), made, ...(answer && { answer }) };
   return { ok: true, value: { scenario: scenario.value, ...rest } };
+}
+
+export function encodeLinkForStudents({ beside, ...run }: ShareLinkContent): Result<string> {
+  const omitNotes = <T extends RunInShareLink>(one: T): T => ({
+    ...one,
+    scenario: omitSpeakerNotes(one.scenario),
+  });
+  return encodeShareLink({ ...omitNotes(run), ...(beside && { beside: beside.map(omitNotes) }) });
 }

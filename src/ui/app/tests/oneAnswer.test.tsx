@@ -16,6 +16,7 @@ import { runCli } from '../../../cli/testing/runCli';
 import type { Algorithm, Command } from '../../../engine/protocol';
 import { renderWorksheetHtml } from '../../../export/exam/worksheetDocument';
 import { buildWorksheets } from '../../../export/exam/worksheets';
+import { buildRunDeck } from '../../../export/slides/buildRunDeck';
 import { renderSolutionHtml } from '../../../export/solution/solutionDocument';
 import { solveExercise } from '../../../export/solution/workedSolution';
 import { compareTexts } from '../../../i18n/en/compare';
@@ -50,7 +51,7 @@ import { applySameFaultsToComparedRuns } from '../../features/compare/applySameF
 import { summarizeComparison } from '../../features/compare/summarizeComparison';
 import { getExperimentMetrics } from '../../features/experiments/experimentMetrics';
 import { OverviewAnswer } from '../../features/inspector/overview/OverviewAnswerSection';
-import { buildRunDeck } from '../../features/slides/buildRunDeck';
+import { runInTimeSlices } from '../../lib/timeSlicing';
 import type { App } from '../../state/context/appContext';
 import { AppContext } from '../../state/context/appContext';
 import { createModeStore } from '../../state/modes/modeStore';
@@ -373,7 +374,7 @@ it.each([
   const steps = await readCli(scenario, 'events', 'a.json', '--format', 'steps');
   const solved = await solveExercise(scenario, algorithm);
   const stage = { messages: 'focus', positions: {} } as const;
-  const options = { hasDiagram: false, isWanted: () => true };
+  const options = { hasDiagram: false, repeat: runInTimeSlices };
   const deck = await buildRunDeck({ scenario, algorithm, stage }, 'storyboards', options);
   const slides = JSON.stringify(deck.slides.map((one) => [one.title, one.body]));
   for (const shown of [overview, steps, slides]) expect(shown).toContain(title);

@@ -8,6 +8,7 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { beforeAll, expect, it } from 'vitest';
 import { runCli } from '../../../cli/testing/runCli';
 import { listStops } from '../../../comments/listStops';
+import { buildStopSlide } from '../../../export/slides/runSlides';
 import { createPanelSource } from '../../../export/storyboard/panelLayout';
 import { listChapters, planStoryboards } from '../../../export/storyboard/planStoryboards';
 import { detailsPanelTexts } from '../../../i18n/en/detailsPanel';
@@ -24,7 +25,6 @@ import { openScenarioDocument } from '../../../session/testing/runScenarioDocume
 import type { Playhead, Session } from '../../../session/types';
 import { MAIN_ALGORITHMS, buildDemo } from '../../../tests/demos/buildDemo';
 import { OverviewTotals } from '../../features/inspector/overview/OverviewTotalsSection';
-import { buildStopSlide } from '../../features/slides/runSlides';
 import { OutcomeContent } from '../../features/steps/OutcomeContent';
 import type { App } from '../../state/context/appContext';
 import { AppContext } from '../../state/context/appContext';

@@ -3,6 +3,8 @@ import { expect, it, onTestFinished } from 'vitest';
 import { summarizeKnowledge } from '../../../drawing/node-view/describeKnowledge';
 import { readNodeKnowledge } from '../../../drawing/node-view/nodeKnowledge';
 import { renderRunSvg } from '../../../export/renderRunSvg';
+import { buildLessonDeck } from '../../../export/slides/buildLessonDeck';
+import { buildRunDeck } from '../../../export/slides/buildRunDeck';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { slidesTexts } from '../../../i18n/en/slides';
 import { readLesson } from '../../../lessons';
@@ -18,8 +20,8 @@ import { getStageViewSettings } from '../../features/export/getStageViewSettings
 import { goToLessonScene } from '../../features/lesson/control/lessonController';
 import { applyScenarioEdit } from '../../features/menus/applyScenarioEdit';
 import { setPresenting } from '../../features/present/presentationGuide';
-import { buildLessonDeck } from '../../features/slides/buildLessonDeck';
-import { buildRunDeck } from '../../features/slides/buildRunDeck';
+import { createLessonSource } from '../../features/slides/findSlideSource';
+import { runInTimeSlices } from '../../lib/timeSlicing';
 import { getComparison } from '../../state/context/currentMode';
 import { getSeenBy, setSeenBy } from '../../state/context/seenBy';
 import { initPageTranslations } from '../startup/i18nSetup';
@@ -117,7 +119,7 @@ it('keeps the view in the slides of a run', async () => {
   };
   const { slides } = await buildRunDeck(source, 'storyboards', {
     hasDiagram: false,
-    isWanted: () => true,
+    repeat: runInTimeSlices,
   });
   const svg = slides.flatMap(({ pictures }) => pictures.map((one) => one.svg)).join('');
   expect(svg).toMatch(/>heard \d+ ms ago</);
@@ -149,8 +151,8 @@ const readScene = (scene: object) => readLesson({ v: 1, title: 'Views', scenes: 
 
 it('has only the view on a question’s slide, and the clusters above it on the answer’s', async () => {
   const lesson = unwrap(await readScene(SCENE));
-  const options = { hasDiagram: true, isWanted: () => true };
-  const { slides } = await buildLessonDeck({ lesson, fragment: null }, options);
+  const options = { hasDiagram: true, repeat: runInTimeSlices };
+  const { slides } = await buildLessonDeck(await createLessonSource(lesson, null), options);
   const [question, answer] = slides.flatMap(({ pictures }) => pictures);
   expect(question!.alt).toBe(KNOWLEDGE);
   expect(question!.svg).not.toMatch(/crashe[sd]|froze/i);

@@ -2,11 +2,11 @@
 import { listTaskHints } from '../../../lessons/listTaskHints';
 import type { LessonQuestion, SceneDryRun } from '../../../lessons';
 import { computeCorrectResponse, describeInstance } from '../../../lessons';
+import { listSections } from '../../../lessons/sceneSections';
 import type { App } from '../../state/context/appContext';
 import { getAlgorithmName } from '../../state/context/algorithmName';
 import { getOpeningText } from '../../../lessons/sceneTexts';
 import { describeAnswer } from '../../../lessons/questions/describeAnswer';
-import { listSections } from '../lesson/control/lessonSections';
 import { isStudentHomework, needsGivens } from '../lesson/control/sceneDisplayRules';
 import { isPlainExercise } from './exerciseRounds';
 import { isStepsOpen } from '../../state/actions/stepsActions';

@@ -2,7 +2,7 @@
  * The protocol between the two presentation windows. The audience window sends notes, and the
  * presenter's window sends requests.
  */
-import type { LessonSection } from '../lesson/control/lessonSections';
+import type { LessonSection } from '../../../lessons/sceneSections';
 import type { ClickerAction } from './clickerKeys';
 import type { PresentationStep } from './nextPresentationStep';
 import type { PresenterFaultActionId } from './presenterFaultActions';

@@ -3,9 +3,9 @@ import type { ReactNode } from 'react';
 import { useEffect, useId, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { useTranslation } from 'react-i18next';
+import { mapSlideLinks } from '../../../export/slides/phraseLinks';
 import type { DeckSlide } from '../../../export/slides/slideTypes';
 import { Button } from '../../components/Button';
-import { mapSlideLinks } from './phraseLinks';
 import { SlideView } from './SlideView';
 import '../export/print.css';
 

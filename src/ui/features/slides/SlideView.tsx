@@ -3,6 +3,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import { SLIDE_VIEWBOX_SIZE } from '../../../export/renderRunSvg';
+import { mapSlideLinks } from '../../../export/slides/phraseLinks';
 import type { TextBox } from '../../../export/slides/slideLayouts';
 import {
   CELL_PADDING,
@@ -17,7 +18,6 @@ import {
 } from '../../../export/slides/slideLayouts';
 import type { DeckSlide, Frame, Paragraph } from '../../../export/slides/slideTypes';
 import { getOptionLetter } from '../../../lessons/answerOptionLetters';
-import { mapSlideLinks } from './phraseLinks';
 
 const toLength = (units: number): string => `${(100 * units) / SLIDE_VIEWBOX_SIZE.width}cqw`;
 

@@ -3,6 +3,10 @@ import { Download, Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useCallback, useEffect, useMemo, useState } from 'react';
 import { useTranslation } from 'react-i18next';
+import { buildLessonDeck } from '../../../export/slides/buildLessonDeck';
+import type { RunDeck, SlideSelection } from '../../../export/slides/buildRunDeck';
+import { buildRunDeck } from '../../../export/slides/buildRunDeck';
+import { applyInclusions } from '../../../export/slides/deckBuilding';
 import type { Deck, DeckSlide } from '../../../export/slides/slideTypes';
 import { compareTexts } from '../../../i18n/en/compare';
 import { faultActionTexts } from '../../../i18n/en/faultActions';
@@ -12,6 +16,7 @@ import { Button } from '../../components/Button';
 import { Checkbox, Radio } from '../../components/forms/Checkbox';
 import { ProgressBar } from '../../components/ProgressBar';
 import { findReachWarning, useShareUrl } from '../../lib/shareUrl';
+import { runInTimeSlices } from '../../lib/timeSlicing';
 import { useAsyncValue } from '../../lib/useAsyncValue';
 import { slidesRequestStore } from '../../state/actions/openLessonSlides';
 import { runExportAndReportErrors } from '../../state/actions/runExportAndReportErrors';
@@ -20,10 +25,6 @@ import { ActionButton } from '../actions/ActionButton';
 import { WorkedExampleOffer } from '../menus/WorkedExampleOffer';
 import { ExportButton } from '../notices/ExportButton';
 import { LinkReach } from '../share/LinkReach';
-import { buildLessonDeck } from './buildLessonDeck';
-import type { RunDeck, SlideSelection } from './buildRunDeck';
-import { buildRunDeck } from './buildRunDeck';
-import { applyInclusions } from './deckBuilding';
 import type { SlideSource } from './findSlideSource';
 import { findSlideSource } from './findSlideSource';
 import { savePowerPoint } from './savePowerPoint';
@@ -63,10 +64,12 @@ function SlidesForm({ source }: { readonly source: SlideSource }): ReactNode {
   const site = useShareUrl('');
   const deck = useAsyncValue<RunDeck>(
     useCallback(
-      (isWanted: () => boolean) =>
-        'lesson' in source
-          ? buildLessonDeck(source, { hasDiagram, isWanted })
-          : buildRunDeck(source, selection, { hasDiagram, isWanted }),
+      (isWanted: () => boolean) => {
+        const repeat = (step: () => boolean) => runInTimeSlices(step, isWanted);
+        return 'lesson' in source
+          ? buildLessonDeck(source, { hasDiagram, repeat })
+          : buildRunDeck(source, selection, { hasDiagram, repeat });
+      },
       [source, selection, hasDiagram],
     ),
   );

@@ -9,6 +9,11 @@ import { beforeAll, describe, expect, it } from 'vitest';
 import { listStops } from '../../../comments/listStops';
 import { createExportTextFormatter } from '../../../export/exportTextFormatter';
 import { renderRunSvg } from '../../../export/renderRunSvg';
+import { buildLessonDeck } from '../../../export/slides/buildLessonDeck';
+import type { SlideSelection } from '../../../export/slides/buildRunDeck';
+import { buildRunDeck } from '../../../export/slides/buildRunDeck';
+import type { Inclusions } from '../../../export/slides/deckBuilding';
+import { applyInclusions, createTitleSlide } from '../../../export/slides/deckBuilding';
 import { writePowerPointFile } from '../../../export/slides/powerPointFile';
 import { PICTURE_FRAMES, placeTexts, toParagraphs } from '../../../export/slides/slideLayouts';
 import type { Deck, Paragraph } from '../../../export/slides/slideTypes';
@@ -24,12 +29,9 @@ import { decodeShareLink } from '../../../scenario/links/shareLink';
 import type { Scenario } from '../../../scenario/types';
 import { createSession } from '../../../session/createSession';
 import { openHeldRun, playMoves } from '../../../session/testing/playMoves';
+import { runInTimeSlices } from '../../lib/timeSlicing';
 import { loadAlgorithmWithProperties } from '../../state/persistence/loadAlgorithm';
-import { buildLessonDeck } from './buildLessonDeck';
-import type { SlideSelection } from './buildRunDeck';
-import { buildRunDeck } from './buildRunDeck';
-import type { Inclusions } from './deckBuilding';
-import { applyInclusions, createTitleSlide } from './deckBuilding';
+import { createLessonSource } from './findSlideSource';
 
 beforeAll(() => {
   initTranslations(initialPageTexts, narrationTexts);
@@ -37,7 +39,7 @@ beforeAll(() => {
 });
 
 const SITE = 'https://example.org/conclave/?a=1&b=2';
-const OPTIONS = { hasDiagram: true, isWanted: () => true };
+const OPTIONS = { hasDiagram: true, repeat: runInTimeSlices };
 
 const DEMO: Scenario = {
   v: 2,
@@ -283,7 +285,7 @@ describe('the slides of a lesson', () => {
 
   it('puts a question before its answer, and has notes only on request', async () => {
     const lesson = await loadScenes(...SCENES);
-    const deck = await buildLessonDeck({ lesson, fragment: '#learn=x' }, OPTIONS);
+    const deck = await buildLessonDeck(await createLessonSource(lesson, '#learn=x'), OPTIONS);
     const slides = await saveAndRead(deck);
     expect(slides.map(({ title }) => title)).toEqual(['Test', 'Bully', '1', '2', '2: the answer']);
     const [rules, question, answer] = slides.slice(2);
@@ -305,7 +307,7 @@ describe('the slides of a lesson', () => {
       { rules: ['One'], keepsPicture: true },
       { textOnly: true, table: ['Name | Cost', '<Bully> | **High**', 'Ring'] },
     );
-    const deck = await buildLessonDeck({ lesson, fragment: null }, OPTIONS);
+    const deck = await buildLessonDeck(await createLessonSource(lesson, null), OPTIONS);
     const [, title, rules, table] = await saveAndRead(deck);
     expect(title).toMatchObject({ title: '1', body: ['The idea'], alts: [] });
     expect(rules).toMatchObject({ body: ['One'], alts: [expect.stringContaining('The cluster')] });
@@ -321,7 +323,7 @@ describe('the slides of a lesson', () => {
   it('links the phrases of a table and a text, unless links are left out', async () => {
     const links = [{ text: 'Bully', to: '#learn=bully' }];
     const lesson = await loadScenes({ textOnly: true, table: ['Use Bully'], say: 'Bully!', links });
-    const deck = await buildLessonDeck({ lesson, fragment: null }, OPTIONS);
+    const deck = await buildLessonDeck(await createLessonSource(lesson, null), OPTIONS);
     const [, linked] = await saveAndRead(deck);
     expect(linked).toMatchObject({ body: ['Bully!'], link: `${SITE}#learn=bully` });
     expect(linked!.xml.match(/<a:hlinkClick r:id="rId\d+"/g)).toHaveLength(2);
@@ -331,7 +333,10 @@ describe('the slides of a lesson', () => {
 
   it('links a drawn question to its run, since the lesson would draw another', async () => {
     const lesson = await loadScenes({ ...ask('node', 'leader'), vary: { ids: true } });
-    const { slides, warnings } = await buildLessonDeck({ lesson, fragment: '#learn=x' }, OPTIONS);
+    const { slides, warnings } = await buildLessonDeck(
+      await createLessonSource(lesson, '#learn=x'),
+      OPTIONS,
+    );
     const { nodes } = unwrap(decodeShareLink(slides[1]!.link)).document;
     expect(slides[1]!.pictures[0]!.alt).toBe(
       `The cluster: ${(nodes as { id: string }[]).map(({ id }) => id).join(', ')}.`,

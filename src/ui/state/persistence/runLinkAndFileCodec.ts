@@ -2,9 +2,9 @@
  * Reads and writes links and files. This is a single module so that the schema loads as one chunk,
  * on first use.
  */
-import type { RunInShareLink, ShareLinkContent, Result } from '../../../scenario/types';
+import type { ShareLinkContent, Result } from '../../../scenario/types';
 import type { LoadedScenario } from '../../../scenario/loadScenario';
-import { encodeShareLink } from '../../../scenario/links/shareLink';
+import { encodeLinkForStudents, encodeShareLink } from '../../../scenario/links/shareLink';
 import * as load from '../../../scenario/loadScenario';
 import { showNotice } from '../stores/noticeStore';
 import { pageStore } from '../stores/globalUiStore';
@@ -17,7 +17,6 @@ import {
 } from './oversizedRunStorage';
 import { looksLikeJsonObject } from '../../../scenario/parsing/detectDocument';
 import { findFirstPastedLink } from '../../../scenario/links/findPastedLinks';
-import { omitSpeakerNotes } from '../../../scenario/links/omitSpeakerNotes';
 import { findPastedShortLink } from '../../../scenario/links/shortLinks';
 
 export {
@@ -25,16 +24,8 @@ export {
   looksLikeLessonDocument,
 } from '../../../scenario/parsing/detectDocument';
 export { readUploadedFile } from './readUploadedFile';
-export { encodeShareLink, markRunInFile };
+export { encodeLinkForStudents, encodeShareLink, markRunInFile };
 export { showRunOpenedNotices, showScenarioWarnings } from './runOpenedNotices';
-
-export function encodeLinkForStudents({ beside, ...run }: ShareLinkContent): Result<string> {
-  const omitNotes = <T extends RunInShareLink>(one: T): T => ({
-    ...one,
-    scenario: omitSpeakerNotes(one.scenario),
-  });
-  return encodeShareLink({ ...omitNotes(run), ...(beside && { beside: beside.map(omitNotes) }) });
-}
 
 /** Returns the fragment of the link in a message, of whatever kind, or null. */
 export function findLinkInText(text: string): string | null {

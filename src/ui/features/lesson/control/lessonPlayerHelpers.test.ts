@@ -3,10 +3,10 @@
  * detection.
  */
 import { describe, expect, it } from 'vitest';
+import { getSectionTitleAt } from '../../../../lessons/sceneSections';
 import { looksLikeLessonDocument } from '../../../../scenario/parsing/detectDocument';
-import { buildLessonSceneScenario } from './sceneRun';
+import { buildLessonSceneScenario } from '../../../../lessons/sceneSteps';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
-import { getSectionTitleAt } from './lessonSections';
 import {
   lessonProgressStore,
   parseLessonProgress,

@@ -1,10 +1,8 @@
 /** Puts a scene's run into the cluster view, and plays a step. */
 import type { Command } from '../../../../engine/protocol';
-import type { LoadedLesson, SceneDryRun } from '../../../../lessons';
-import { getSceneView } from '../../../../lessons/sceneSteps';
+import type { SceneDryRun } from '../../../../lessons';
+import { buildLessonSceneScenario, getSceneView } from '../../../../lessons/sceneSteps';
 import { paceMove } from '../../../../narration/pacing/movePacing';
-import { omitTexts } from '../../../../scenario/editing/scenarioKeys';
-import type { Scenario } from '../../../../scenario/types';
 import type { Playhead } from '../../../../session/types';
 import { prefersReducedMotion } from '../../../lib/reducedMotion';
 import type { App } from '../../../state/context/appContext';
@@ -47,33 +45,6 @@ export async function loadSceneRun(
   app.stores.view.setState({ messages: 'focus' });
   const others = beside && show?.minimal ? toMinimalClusters(beside) : beside;
   return (await app.runAccess.openAtPosition(onStage, place, entry, others, 'scene')) !== null;
-}
-
-/**
- * Returns the scenario to run for a lesson scene: without its title and description, with the
- * scene's view settings, and ending at `end`.
- */
-export function buildLessonSceneScenario(
-  scenario: Scenario,
-  {
-    select,
-    messages,
-    replicas,
-    minimal,
-    pace,
-  }: NonNullable<LoadedLesson['lesson']['scenes'][number]['show']> = {},
-  end: Playhead | null,
-): Scenario {
-  const { point } = scenario;
-  const run = { ...omitTexts(scenario), ...(point && { point }) };
-  const view = {
-    ...(select !== undefined && { select }),
-    ...(messages !== undefined && { messages }),
-    ...(replicas && { replicas }),
-    ...(minimal && { minimal }),
-    ...(pace !== undefined && { pace }),
-  };
-  return { ...run, view, ...(end !== null && { untilMs: end.us / 1000 }) };
 }
 
 /** Plays to the end of the open scene in one movement, unless the author has chosen a speed. */

@@ -6,6 +6,7 @@ import { Check, Undo2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useMemo } from 'react';
 import { useTranslation } from 'react-i18next';
+import { getSectionTitleAt } from '../../../../lessons/sceneSections';
 import type { Slide } from '../../../../lessons/slides';
 import {
   buildAnswerSlide,
@@ -25,7 +26,6 @@ import { SceneDiagram } from './SceneDiagram';
 import { SceneGivens } from './SceneGivens';
 import type { LessonScene } from '../../../../lessons/types';
 import { SceneTable } from './SceneTable';
-import { getSectionTitleAt } from '../control/lessonSections';
 import { LessonText } from './LessonText';
 import { getOptionLetter } from '../../../../lessons/answerOptionLetters';
 import { useFitFontSize } from './useFitFontSize';

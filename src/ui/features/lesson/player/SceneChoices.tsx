@@ -2,8 +2,8 @@
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { LessonScene } from '../../../../lessons';
+import { listSections } from '../../../../lessons/sceneSections';
 import { MenuChoices } from '../../../components/Menu';
-import { listSections } from '../control/lessonSections';
 
 interface Props {
   readonly scenes: readonly LessonScene[];

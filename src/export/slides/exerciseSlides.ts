@@ -1,29 +1,29 @@
 /** Plans the slides of an exercise's question and answer, between which its rounds go. */
 import i18next from 'i18next';
-import { isUntouched } from '../../../comments/iterateStops';
-import type { Stop } from '../../../comments/stopTypes';
-import { toParagraphs } from '../../../export/slides/slideLayouts';
-import type { Paragraph } from '../../../export/slides/slideTypes';
-import { hasLogPanels } from '../../../export/storyboard/stepPanels';
-import { getStartEvent } from '../../../narration/rounds/rounds';
-import { poseBriefQuestion } from '../../../session/exercises/briefQuestion';
+import { isUntouched } from '../../comments/iterateStops';
+import type { Stop } from '../../comments/stopTypes';
+import { getStartEvent } from '../../narration/rounds/rounds';
+import { poseBriefQuestion } from '../../session/exercises/briefQuestion';
 import {
   describeAnswerEnd,
   explainResult,
   formatElectionCost,
   formatMessageSum,
   formatOutcome,
-} from '../../../session/exercises/describeAnswer';
-import { summarizeLog } from '../../../session/exercises/describeLogAnswer';
-import { describeTimeoutWait } from '../../../session/exercises/describeTimeoutWait';
-import type { ConventionInForce, ExerciseAnswer } from '../../../session/exercises/exerciseAnswer';
-import { computeExerciseAnswer } from '../../../session/exercises/exerciseAnswer';
-import { findExerciseSource } from '../../../session/exercises/exerciseSource';
-import { asksAboutLog } from '../../../session/exercises/logTopic';
-import { findHighlightEvent } from '../../../session/goals/findHighlightEvent';
-import type { Session } from '../../../session/types';
+} from '../../session/exercises/describeAnswer';
+import { summarizeLog } from '../../session/exercises/describeLogAnswer';
+import { describeTimeoutWait } from '../../session/exercises/describeTimeoutWait';
+import type { ConventionInForce, ExerciseAnswer } from '../../session/exercises/exerciseAnswer';
+import { computeExerciseAnswer } from '../../session/exercises/exerciseAnswer';
+import { findExerciseSource } from '../../session/exercises/exerciseSource';
+import { asksAboutLog } from '../../session/exercises/logTopic';
+import { findHighlightEvent } from '../../session/goals/findHighlightEvent';
+import type { Session } from '../../session/types';
+import { hasLogPanels } from '../storyboard/stepPanels';
 import { describeFormulas } from './formulaParagraphs';
 import type { ExerciseSlide } from './runSlides';
+import { toParagraphs } from './slideLayouts';
+import type { Paragraph } from './slideTypes';
 import { planVoteSlides } from './voteSlides';
 
 export interface ExerciseSlides {

@@ -1,8 +1,8 @@
 /** The linked phrases in a slide's text and table. */
-import type { DeckSlide, Paragraph } from '../../../export/slides/slideTypes';
-import type { TextSegment } from '../../../lessons/splitBoldText';
-import { splitLinkedText } from '../../../lessons/splitBoldText';
-import type { LessonScene } from '../../../lessons/types';
+import type { TextSegment } from '../../lessons/splitBoldText';
+import { splitLinkedText } from '../../lessons/splitBoldText';
+import type { LessonScene } from '../../lessons/types';
+import type { DeckSlide, Paragraph } from './slideTypes';
 
 function mapSegments(
   slide: DeckSlide,

@@ -1,30 +1,30 @@
 /** Builds the slide of a storyboard, and that of a single stop. These functions move the playhead. */
 import i18next from 'i18next';
-import { listShownComments } from '../../../comments/placeComments';
-import type { Stop } from '../../../comments/stopTypes';
-import { PICTURE_FRAMES, toParagraphs } from '../../../export/slides/slideLayouts';
-import { drawPanelPictures, drawStoryboardPictures } from '../../../export/slides/slidePictures';
-import type { DeckSlide } from '../../../export/slides/slideTypes';
-import { markTruth } from '../../../export/storyboard/planStoryboards';
+import { listShownComments } from '../../comments/placeComments';
+import type { Stop } from '../../comments/stopTypes';
+import { formatCaptionText } from '../../narration/captions/currentCaption';
+import { explainLeadershipStatus } from '../../narration/cluster-status/explainLeadershipStatus';
+import { describeOutcome } from '../../narration/outcomes/describeOutcome';
+import { getRoundNumber } from '../../narration/rounds/rounds';
+import { summarizeRound } from '../../narration/rounds/roundSummary';
+import { isToldInRounds } from '../../narration/steps/chapters';
+import { formatStepTime } from '../../narration/steps/rowLabels';
+import { seekSessionToPosition } from '../../session/seekSessionToPosition';
+import type { Playhead, Session } from '../../session/types';
+import { markTruth } from '../storyboard/planStoryboards';
 import {
   chooseSubject,
   describePanelStep,
   getPanelPosition,
   joinLine,
   toPlainLine,
-} from '../../../export/storyboard/stepPanels';
-import type { PanelSource, Storyboard } from '../../../export/storyboard/storyboardTypes';
-import { formatCaptionText } from '../../../narration/captions/currentCaption';
-import { explainLeadershipStatus } from '../../../narration/cluster-status/explainLeadershipStatus';
-import { describeOutcome } from '../../../narration/outcomes/describeOutcome';
-import { getRoundNumber } from '../../../narration/rounds/rounds';
-import { summarizeRound } from '../../../narration/rounds/roundSummary';
-import { isToldInRounds } from '../../../narration/steps/chapters';
-import { formatStepTime } from '../../../narration/steps/rowLabels';
-import { seekSessionToPosition } from '../../../session/seekSessionToPosition';
-import type { Playhead, Session } from '../../../session/types';
+} from '../storyboard/stepPanels';
+import type { PanelSource, Storyboard } from '../storyboard/storyboardTypes';
+import { PICTURE_FRAMES, toParagraphs } from './slideLayouts';
 import type { SlideLink } from './slideLinks';
 import { createSlideLink } from './slideLinks';
+import { drawPanelPictures, drawStoryboardPictures } from './slidePictures';
+import type { DeckSlide } from './slideTypes';
 
 export interface RunSlideContext {
   readonly source: PanelSource;

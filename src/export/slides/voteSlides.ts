@@ -1,22 +1,22 @@
 /** Explains an election between given logs: the reason for each vote, and who else could win. */
 import i18next from 'i18next';
-import { createExportTextFormatter } from '../../../export/exportTextFormatter';
-import { toParagraphs } from '../../../export/slides/slideLayouts';
-import type { Paragraph } from '../../../export/slides/slideTypes';
-import { listVoteTables } from '../../../export/solution/voteTables';
-import type { VoteTable } from '../../../export/solution/voteTables';
 import {
   findVotePredictor,
   listPossibleWinners,
   listServers,
   loadVotePredictor,
-} from '../../../lessons/questions/possibleWinners';
-import { countStartupEvents } from '../../../lib/countStartupEvents';
-import { keepFormulasTogether } from '../../../lib/keepFormulasTogether';
-import { listStarters } from '../../../session/exercises/describeExercise';
-import type { ExerciseAnswer } from '../../../session/exercises/exerciseAnswer';
-import type { Session } from '../../../session/types';
+} from '../../lessons/questions/possibleWinners';
+import { countStartupEvents } from '../../lib/countStartupEvents';
+import { keepFormulasTogether } from '../../lib/keepFormulasTogether';
+import { listStarters } from '../../session/exercises/describeExercise';
+import type { ExerciseAnswer } from '../../session/exercises/exerciseAnswer';
+import type { Session } from '../../session/types';
+import { createExportTextFormatter } from '../exportTextFormatter';
+import { listVoteTables } from '../solution/voteTables';
+import type { VoteTable } from '../solution/voteTables';
 import type { ExerciseSlide } from './runSlides';
+import { toParagraphs } from './slideLayouts';
+import type { Paragraph } from './slideTypes';
 
 const toRow = (head: string, rest: string, isStrong = true): Paragraph => ({
   segments: [

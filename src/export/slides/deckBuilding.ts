@@ -1,15 +1,14 @@
 /** What the decks of runs and of lessons share. */
-import type { DeckSlide, Paragraph } from '../../../export/slides/slideTypes';
-import { runInTimeSlices } from '../../lib/timeSlicing';
 import { mapSlideLinks } from './phraseLinks';
 import { toSiteLink } from './slideLinks';
+import type { DeckSlide, Paragraph } from './slideTypes';
 
 export const EVENTS_PER_SLICE = 500;
 
 export interface DeckOptions {
   readonly hasDiagram: boolean;
-  /** Once this returns false, the deck is left incomplete. */
-  readonly isWanted: () => boolean;
+  /** Calls `step` until it returns true, with pauses for the page. If it gives up, the deck is left incomplete. */
+  readonly repeat: (step: () => boolean) => Promise<unknown>;
 }
 
 export function createTitleSlide(title: string, body: readonly Paragraph[], notes = ''): DeckSlide {
@@ -19,13 +18,13 @@ export function createTitleSlide(title: string, body: readonly Paragraph[], note
 export async function mapInTimeSlices<Item, Result>(
   items: readonly Item[],
   convert: (item: Item, at: number) => Result,
-  isWanted: () => boolean,
+  repeat: DeckOptions['repeat'],
 ): Promise<readonly Result[]> {
   const results: Result[] = [];
-  await runInTimeSlices(() => {
+  await repeat(() => {
     const at = results.length;
     return at === items.length || results.push(convert(items[at]!, at)) === items.length;
-  }, isWanted);
+  });
   return results;
 }
 

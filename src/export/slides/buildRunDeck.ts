@@ -1,27 +1,26 @@
 /** Builds the slides of a run from its stops, in a session of their own. */
 import i18next from 'i18next';
-import { listStops, simulateStops } from '../../../comments/listStops';
-import type { ListedStop } from '../../../comments/stopTypes';
-import type { Algorithm } from '../../../engine/protocol';
-import type { StageExportOptions } from '../../../export/clusterViewImage';
-import { toParagraphs } from '../../../export/slides/slideLayouts';
-import type { Deck, DeckSlide } from '../../../export/slides/slideTypes';
-import { createPanelSource } from '../../../export/storyboard/panelLayout';
-import { listChapters, planStoryboards } from '../../../export/storyboard/planStoryboards';
-import { isAfter } from '../../../measure/positions';
-import { RUN_START } from '../../../measure/statusHistory';
-import { isToldInRounds } from '../../../narration/steps/chapters';
-import { findFigureEndings } from '../../../scenario/library/scenarioLibrary';
-import type { Scenario } from '../../../scenario/types';
-import { createSession } from '../../../session/createSession';
-import type { Playhead, Session } from '../../../session/types';
-import { runInTimeSlices } from '../../lib/timeSlicing';
-import { getAlgorithmName } from '../../state/context/algorithmName';
+import { listStops, simulateStops } from '../../comments/listStops';
+import type { ListedStop } from '../../comments/stopTypes';
+import type { Algorithm } from '../../engine/protocol';
+import { isAfter } from '../../measure/positions';
+import { RUN_START } from '../../measure/statusHistory';
+import { isToldInRounds } from '../../narration/steps/chapters';
+import { getEntryOf } from '../../scenario/library/algorithmEntries';
+import { findFigureEndings } from '../../scenario/library/scenarioLibrary';
+import type { Scenario } from '../../scenario/types';
+import { createSession } from '../../session/createSession';
+import type { Playhead, Session } from '../../session/types';
+import type { StageExportOptions } from '../clusterViewImage';
+import { createPanelSource } from '../storyboard/panelLayout';
+import { listChapters, planStoryboards } from '../storyboard/planStoryboards';
 import type { DeckOptions } from './deckBuilding';
 import { EVENTS_PER_SLICE, createTitleSlide, mapInTimeSlices } from './deckBuilding';
 import { planExerciseSlides } from './exerciseSlides';
 import type { RunSlideContext } from './runSlides';
 import { buildExerciseSlide, buildStopSlide, buildStoryboardSlide } from './runSlides';
+import { toParagraphs } from './slideLayouts';
+import type { Deck, DeckSlide } from './slideTypes';
 
 export interface RunSource {
   readonly scenario: Scenario;
@@ -46,6 +45,9 @@ interface PlannedSlide {
 
 const MAX_SLIDES = 100;
 const MAX_NAMED_NODES = 9;
+
+const getAlgorithmName = (scenario: Scenario): string =>
+  scenario.program ? i18next.t('title.program') : getEntryOf(scenario).name;
 
 function describeSetup({ scenario, world: { candidates } }: Session): string {
   const algorithm = getAlgorithmName(scenario);
@@ -82,21 +84,19 @@ function planChapterSlides(
 async function planStorySlides(
   context: RunSlideContext,
   stops: readonly ListedStop[],
-  isWanted: () => boolean,
+  repeat: DeckOptions['repeat'],
 ): Promise<readonly PlannedSlide[]> {
   const chapters = listChapters(context.source.run, stops).slice(0, MAX_SLIDES + 1);
-  return (
-    await mapInTimeSlices(chapters, (one) => planChapterSlides(context, one), isWanted)
-  ).flat();
+  return (await mapInTimeSlices(chapters, (one) => planChapterSlides(context, one), repeat)).flat();
 }
 
 export async function buildRunDeck(
   { scenario, algorithm, stage, playhead = RUN_START }: RunSource,
   selection: SlideSelection,
-  { hasDiagram, isWanted }: DeckOptions,
+  { hasDiagram, repeat }: DeckOptions,
 ): Promise<RunDeck> {
   const run = createSession(scenario, algorithm);
-  await runInTimeSlices(() => simulateStops(run, EVENTS_PER_SLICE), isWanted);
+  await repeat(() => simulateStops(run, EVENTS_PER_SLICE));
   const { stops, warnings } = listStops(run);
   const context = { source: createPanelSource(run, stage), hasDiagram };
   const exercise = isToldInRounds(run) ? await planExerciseSlides(run, stops) : null;
@@ -106,11 +106,11 @@ export async function buildRunDeck(
   }));
   const planned: readonly PlannedSlide[] = [
     { build: exercise ? () => buildExerciseSlide(context, exercise.question) : start!.build },
-    ...(selection === 'steps' ? later : await planStorySlides(context, stops, isWanted)),
+    ...(selection === 'steps' ? later : await planStorySlides(context, stops, repeat)),
     ...(exercise?.answers ?? []).map((one) => ({ build: () => buildExerciseSlide(context, one) })),
   ];
   const kept = planned.slice(0, MAX_SLIDES);
-  const slides = await mapInTimeSlices(kept, ({ build }) => build(), isWanted);
+  const slides = await mapInTimeSlices(kept, ({ build }) => build(), repeat);
   const reached = kept.findLastIndex(({ from }) => from && !isAfter(from, playhead));
   const shown = reached >= 0 ? reached : kept.findIndex(({ from }) => from !== undefined);
   // A figure's storyboard has all its endings, and not only the one that the scenario's name lists.

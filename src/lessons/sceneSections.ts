@@ -1,5 +1,5 @@
 /** Finds the section that a lesson's scene belongs to. */
-import type { LessonScene } from '../../../../lessons';
+import type { LessonScene } from '.';
 
 export function getSectionTitleAt(
   scenes: readonly Pick<LessonScene, 'part'>[],

@@ -1,10 +1,10 @@
 /** Builds the share link of a slide, which opens its runs at their playheads. */
 import i18next from 'i18next';
-import type { DeckSlide } from '../../../export/slides/slideTypes';
-import { RECOMMENDED_MAX_LINK_LENGTH } from '../../../scenario/limits';
-import type { Scenario } from '../../../scenario/types';
-import type { Session } from '../../../session/types';
-import { encodeLinkForStudents } from '../../state/persistence/runLinkAndFileCodec';
+import { RECOMMENDED_MAX_LINK_LENGTH } from '../../scenario/limits';
+import { encodeLinkForStudents } from '../../scenario/links/shareLink';
+import type { Scenario } from '../../scenario/types';
+import type { Session } from '../../session/types';
+import type { DeckSlide } from './slideTypes';
 
 /** `link` is empty if the run is too large. */
 export type SlideLink = Pick<DeckSlide, 'link' | 'shorterLink' | 'linkWarning'>;

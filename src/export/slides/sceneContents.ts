@@ -1,16 +1,16 @@
 /** Chooses the texts of a scene's slides, as a presentation does. A question precedes its answer. */
 import i18next from 'i18next';
-import { toParagraphs } from '../../../export/slides/slideLayouts';
-import type { Paragraph } from '../../../export/slides/slideTypes';
-import type { SceneDryRun } from '../../../lessons';
-import { computeCorrectResponse } from '../../../lessons';
-import { getOptionLetter } from '../../../lessons/answerOptionLetters';
-import { listTaskHints } from '../../../lessons/listTaskHints';
-import { describeAnswer } from '../../../lessons/questions/describeAnswer';
-import { getOpeningText } from '../../../lessons/sceneTexts';
-import { buildAnswerSlide, buildOpeningSlide, splitRules } from '../../../lessons/slides';
-import { splitBoldText } from '../../../lessons/splitBoldText';
-import { splitTable } from '../../../lessons/textSlides';
+import type { SceneDryRun } from '../../lessons';
+import { computeCorrectResponse } from '../../lessons';
+import { getOptionLetter } from '../../lessons/answerOptionLetters';
+import { listTaskHints } from '../../lessons/listTaskHints';
+import { describeAnswer } from '../../lessons/questions/describeAnswer';
+import { getOpeningText } from '../../lessons/sceneTexts';
+import { buildAnswerSlide, buildOpeningSlide, splitRules } from '../../lessons/slides';
+import { splitBoldText } from '../../lessons/splitBoldText';
+import { splitTable } from '../../lessons/textSlides';
+import { toParagraphs } from './slideLayouts';
+import type { Paragraph } from './slideTypes';
 
 export interface SceneContent {
   readonly kind: 'narration' | 'rules' | 'question' | 'answer';

@@ -1,17 +1,17 @@
 /** Chooses the formulas that an exercise's answer slide shows beside its total. */
 import i18next from 'i18next';
-import { toParagraphs } from '../../../export/slides/slideLayouts';
-import type { Paragraph } from '../../../export/slides/slideTypes';
-import { exerciseAnswerTexts } from '../../../i18n/en/exerciseAnswer';
-import { findDefinition } from '../../../scenario/exercise/definitions';
-import { listStarters } from '../../../session/exercises/describeExercise';
-import type { EvaluatedFormula, ExerciseAnswer } from '../../../session/exercises/exerciseAnswer';
+import { exerciseAnswerTexts } from '../../i18n/en/exerciseAnswer';
+import { findDefinition } from '../../scenario/exercise/definitions';
+import { listStarters } from '../../session/exercises/describeExercise';
+import type { EvaluatedFormula, ExerciseAnswer } from '../../session/exercises/exerciseAnswer';
 import {
   createCountingTest,
   formatFormulaInputs,
   listSends,
-} from '../../../session/exercises/exerciseAnswer';
-import type { Session } from '../../../session/types';
+} from '../../session/exercises/exerciseAnswer';
+import type { Session } from '../../session/types';
+import { toParagraphs } from './slideLayouts';
+import type { Paragraph } from './slideTypes';
 
 const MAX_FORMULAS = 2;
 

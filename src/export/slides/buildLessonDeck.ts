@@ -1,62 +1,56 @@
 /** Builds the slides of a lesson or a lecture. */
 import i18next from 'i18next';
-import { chooseLessonNodeLayout } from '../../../drawing/layout/chooseLessonNodeLayout';
-import type { StageExportOptions } from '../../../export/clusterViewImage';
-import { drawSceneDiagram } from '../../../export/diagrams/sceneDiagram';
-import { createExportTextFormatter } from '../../../export/exportTextFormatter';
-import { buildImageCaption } from '../../../export/imageCaption';
-import { drawDiagramPicture } from '../../../export/slides/diagramPicture';
-import { PICTURE_FRAMES } from '../../../export/slides/slideLayouts';
+import { chooseLessonNodeLayout } from '../../drawing/layout/chooseLessonNodeLayout';
+import type { ComparisonSummary } from '../../drawing/leader-bar/comparisonSummary';
+import { describeInstance, finishSceneDryRun } from '../../lessons';
+import type { LoadedLesson, PlayableScene } from '../../lessons';
+import { getSectionTitleAt } from '../../lessons/sceneSections';
+import {
+  buildLessonSceneScenario,
+  getSceneDiagram,
+  getSceneSeenBy,
+  getSceneView,
+  listWorldNames,
+} from '../../lessons/sceneSteps';
+import { hidesPicture, isRulesSlide } from '../../lessons/slides';
+import { getStartEvent, hasRounds } from '../../narration/rounds/rounds';
+import { createSession } from '../../session/createSession';
+import { seekToMatch } from '../../session/matchPosition';
+import { seekSessionToPosition } from '../../session/seekSessionToPosition';
+import type { Playhead, Session } from '../../session/types';
+import type { StageExportOptions } from '../clusterViewImage';
+import { drawSceneDiagram } from '../diagrams/sceneDiagram';
+import { createExportTextFormatter } from '../exportTextFormatter';
+import { buildImageCaption } from '../imageCaption';
+import { hasCards } from '../storyboard/drawPanelFigure';
+import type { DeckOptions } from './deckBuilding';
+import { createTitleSlide, mapInTimeSlices } from './deckBuilding';
+import { drawDiagramPicture } from './diagramPicture';
+import { linkPhrases } from './phraseLinks';
+import type { SceneContent } from './sceneContents';
+import { listSceneContents, parseLessonText, parseTable } from './sceneContents';
+import { PICTURE_FRAMES } from './slideLayouts';
+import type { SlideLink } from './slideLinks';
+import { createSlideLink } from './slideLinks';
 import {
   drawClusterPicture,
   drawComparisonPicture,
   drawStepPictures,
   drawWorldsPicture,
-} from '../../../export/slides/slidePictures';
-import type { Deck, DeckSlide } from '../../../export/slides/slideTypes';
-import { hasCards } from '../../../export/storyboard/drawPanelFigure';
-import type { LoadedLesson, PlayableScene } from '../../../lessons';
-import {
-  describeInstance,
-  finishSceneDryRun,
-  hasVariants,
-  instantiateLesson,
-} from '../../../lessons';
-import {
-  getSceneDiagram,
-  getSceneSeenBy,
-  getSceneView,
-  listWorldNames,
-} from '../../../lessons/sceneSteps';
-import { hidesPicture, isRulesSlide } from '../../../lessons/slides';
-import { createSession } from '../../../session/createSession';
-import { seekToMatch } from '../../../session/matchPosition';
-import { seekSessionToPosition } from '../../../session/seekSessionToPosition';
-import type { Playhead, Session } from '../../../session/types';
-import { requireValue } from '../../lib/labels/formatProblems';
-import { getSceneUrl } from '../../lib/route';
-import { skipStartupEvents } from '../../state/player/seekToStart';
-import { getComparedClusterNames } from '../compare/clusterNames';
-import { summarizeComparison } from '../compare/summarizeComparison';
-import { getSectionTitleAt } from '../lesson/control/lessonSections';
-import { needsGivens } from '../lesson/control/sceneDisplayRules';
-import { buildLessonSceneScenario } from '../lesson/control/sceneRun';
-import type { DeckOptions } from './deckBuilding';
-import { createTitleSlide, mapInTimeSlices } from './deckBuilding';
-import { linkPhrases } from './phraseLinks';
-import type { SceneContent } from './sceneContents';
-import { listSceneContents, parseLessonText, parseTable } from './sceneContents';
-import type { SlideLink } from './slideLinks';
-import { createSlideLink } from './slideLinks';
+} from './slidePictures';
+import type { Deck, DeckSlide } from './slideTypes';
 
+/** One variant of a lesson, and what the slides share with its page. Scenes count from 0. */
 export interface LessonSource {
   readonly lesson: LoadedLesson;
-  /** Opens the lesson on any site. Without it, a slide links to its scene's run. */
-  readonly fragment: string | null;
+  readonly hasVariants: boolean;
+  /** Opens the scene on any site. Without a link, a slide links to its scene's run. */
+  readonly findLink: (scene: number) => string | null;
+  readonly needsGivens: (scene: number) => boolean;
+  readonly nameClusters: (runs: readonly Session[]) => readonly string[];
+  readonly summarize: (runs: readonly Session[]) => ComparisonSummary;
 }
 
-/** Takes the place of a student's ID, so that a lesson always gives the same slides. */
-const VARIANT_KEY = 'slides';
 /** A scene tells its own outcome, and may rest on any step. */
 const SCENE_STEPS = { hidesOutcomes: true };
 
@@ -67,13 +61,15 @@ function openRuns(scene: PlayableScene): readonly Session[] {
   );
 }
 
-function seekRuns([first, ...others]: readonly Session[], position: Playhead): void {
-  seekSessionToPosition(first!, position);
-  skipStartupEvents(first!);
+function seekRuns([first, ...others]: readonly Session[], { event, us }: Playhead): void {
+  if (hasRounds(first!)) first!.computeTo(0, Infinity);
+  // An exercise's logs are empty until its nodes have started.
+  seekSessionToPosition(first!, { event: Math.max(event, getStartEvent(first!)), us });
   for (const run of others) seekToMatch(run, first!);
 }
 
 function drawScene(
+  { nameClusters, summarize }: LessonSource,
   playable: PlayableScene,
   runs: readonly Session[],
   { kind, body }: SceneContent,
@@ -93,15 +89,15 @@ function drawScene(
     resting: { of: kind === 'question' ? 'question' : 'step' },
   };
   if (runs.length > 1 && seenBy !== undefined && kind !== 'question' && !scene.task) {
-    const [given, names] = [listWorldNames(playable), getComparedClusterNames(runs)];
-    const worlds = runs.map((run, at) => ({ run, stage, name: given[at] ?? names[at]!.short }));
+    const [given, names] = [listWorldNames(playable), nameClusters(runs)];
+    const worlds = runs.map((run, at) => ({ run, stage, name: given[at] ?? names[at]! }));
     return { layout: 'Picture beside text', pictures: [drawWorldsPicture(worlds, seenBy)] };
   }
   if (runs.length > 1 && seenBy === undefined) {
-    const names = getComparedClusterNames(runs);
+    const names = nameClusters(runs);
     const picture = drawComparisonPicture({
-      runs: runs.map((run, at) => ({ run, stage, name: names[at]!.short })),
-      summary: summarizeComparison(runs),
+      runs: runs.map((run, at) => ({ run, stage, name: names[at]! })),
+      summary: summarize(runs),
     });
     return { layout: 'Picture above text', pictures: [picture] };
   }
@@ -142,19 +138,15 @@ function drawScene(
 }
 
 export async function buildLessonDeck(
-  { lesson: template, fragment }: LessonSource,
-  { hasDiagram, isWanted }: DeckOptions,
+  source: LessonSource,
+  { hasDiagram, repeat }: DeckOptions,
 ): Promise<Deck> {
   const { t } = i18next;
-  const loaded = requireValue(await instantiateLesson(template, VARIANT_KEY));
-  const { title, about = '', end = '', scenes } = loaded.lesson;
-  const varies = hasVariants(template);
-  const warnings = varies ? [t('slides.variant')] : [];
-  const instance = { template, key: VARIANT_KEY, purpose: 'lesson' } as const;
+  const { title, about = '', end = '', scenes } = source.lesson.lesson;
+  const warnings = source.hasVariants ? [t('slides.variant')] : [];
   const createLink = (runs: readonly Session[], at: number): SlideLink => {
-    // The lesson's own link would open another variant.
-    if (fragment !== null && !varies) return { link: getSceneUrl(fragment, at + 1) };
-    return scenes[at]!.textOnly ? { link: '' } : createSlideLink(runs);
+    const link = source.findLink(at);
+    return link !== null || scenes[at]!.textOnly ? { link: link ?? '' } : createSlideLink(runs);
   };
   const buildSlides = (playable: PlayableScene, at: number): readonly DeckSlide[] => {
     const { scene } = playable;
@@ -166,7 +158,7 @@ export async function buildLessonDeck(
       warnings.push(t('slides.brokenScene', { title: scene.title, why: missing?.why }));
       return section;
     }
-    const hasGivens = needsGivens({ loaded, instance, at }) && !scene.shortSay;
+    const hasGivens = source.needsGivens(at) && !scene.shortSay;
     const runs = openRuns(playable);
     const showsDiagram = hasDiagram && !dryRun.isStill && !hasCards(runs[0]!);
     const contents = listSceneContents(dryRun, hasGivens ? describeInstance(playable) : []);
@@ -174,14 +166,14 @@ export async function buildLessonDeck(
       seekRuns(runs, content.kind === 'question' ? from : until);
       return {
         ...content,
-        ...drawScene(playable, runs, content, showsDiagram),
+        ...drawScene(source, playable, runs, content, showsDiagram),
         footer: (!scene.titleSlide && getSectionTitleAt(scenes, at)) || title,
         ...createLink(runs, at),
       };
     });
     return [...section, ...slides.map((slide) => linkPhrases(slide, scene))];
   };
-  const slides = (await mapInTimeSlices(loaded.scenes, buildSlides, isWanted)).flat();
+  const slides = (await mapInTimeSlices(source.lesson.scenes, buildSlides, repeat)).flat();
   const summary = createTitleSlide(t('slides.summary'), parseLessonText(end));
   if (summary.body.length > 0) slides.push({ ...summary, layout: 'Text', footer: title });
   return { title, slides: [createTitleSlide(title, parseLessonText(about)), ...slides], warnings };
