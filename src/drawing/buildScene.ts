@@ -55,7 +55,7 @@ const LAYOUTS: readonly DeclaredLayout[] = [
 /** While messages are held, a small cluster makes room for them. Stores, workloads and storyboards keep their layouts. */
 function withHeldLayout(run: RunView, view: StageViewOptions): StageViewOptions {
   const { workload, presentation } = run.algorithm;
-  if (!holdsMessages(run) || view.omitsLogs || workload || presentation.store) return view;
+  if (!holdsMessages(run) || view.isPanel || workload || presentation.store) return view;
   // A wide view keeps room for buttons beside the nodes, which a figure of given events does not have.
   if (!showsHeldMessages(run, view.resting) && view.width >= NARROW_STAGE_WIDTH_PX) return view;
   const usual = view.chooseLayout ?? chooseNodeLayout;
@@ -105,7 +105,7 @@ function getPlainLayout(
   view: StageViewOptions,
   cache: StageSceneCache,
 ): CachedLayout {
-  const logs = view.isBare || view.omitsLogs ? null : layOutLogGrid(run, view);
+  const logs = view.isBare || view.isPanel ? null : layOutLogGrid(run, view);
   return getCachedLayout(run, view, cache, logs);
 }
 

@@ -395,14 +395,15 @@ export function buildClusterScene(
     nodes: nodeMarks,
     folded: [...(folded ?? [])].map((id) => ({ id, ...(positions.get(id) ?? plan.center) })),
     messages: marks,
-    breaks: buildMessageDropMarks(run, paths),
+    breaks: view.isPanel ? [] : buildMessageDropMarks(run, paths),
     stroke: view.stroke && previewPartitionStroke(run.world, positions, view.stroke),
     logs: null,
     panels: [],
     cards: [],
-    centerText: view.isBare
-      ? null
-      : buildCenterTextMark(at.face, plan, { messages: marks, ties }, view.words),
+    centerText:
+      view.isBare || view.isPanel
+        ? null
+        : buildCenterTextMark(at.face, plan, { messages: marks, ties }, view.words),
     shownCount,
   };
 }

@@ -56,8 +56,8 @@ export interface StageViewOptions {
   readonly resting?: FigureSubject | undefined;
   /** True for an exported figure, in which the other messages cannot be clicked. */
   readonly omitsDots?: boolean;
-  /** True for a panel of a storyboard, which shows either the cluster or the logs. */
-  readonly omitsLogs?: boolean;
+  /** True for a panel of a storyboard, which shows either the cluster or the logs, without the center's text or fading losses. */
+  readonly isPanel?: boolean;
   /** Draws the Log card before the first write, which then does not move the nodes. */
   readonly expectsWrite?: boolean | undefined;
   /** The status that decides the crowns, if not the one at the playhead. It also hides a leader's support. */

@@ -10,7 +10,7 @@ import { getEntryOf } from '../../scenario/library/algorithmEntries';
 import { findFigureEndings } from '../../scenario/library/scenarioLibrary';
 import type { Scenario } from '../../scenario/types';
 import { createSession } from '../../session/createSession';
-import type { Playhead, Session } from '../../session/types';
+import type { Playhead, RunView } from '../../session/types';
 import type { StageExportOptions } from '../clusterViewImage';
 import { createPanelSource } from '../storyboard/panelLayout';
 import { listChapters, planStoryboards } from '../storyboard/planStoryboards';
@@ -49,7 +49,7 @@ const MAX_NAMED_NODES = 9;
 const getAlgorithmName = (scenario: Scenario): string =>
   scenario.program ? i18next.t('title.program') : getEntryOf(scenario).name;
 
-function describeSetup({ scenario, world: { candidates } }: Session): string {
+function describeSetup({ scenario, world: { candidates } }: RunView): string {
   const algorithm = getAlgorithmName(scenario);
   const count = candidates.length;
   return typeof scenario.nodes === 'number' || count === 1 || count > MAX_NAMED_NODES
@@ -60,34 +60,27 @@ function describeSetup({ scenario, world: { candidates } }: Session): string {
       });
 }
 
-/** A comment on the fault itself may ask what happens next, so it precedes the storyboard. */
+/** A comment may ask what happens next, so it precedes the panels from its step on. */
 function planChapterSlides(
   context: RunSlideContext,
   chapter: readonly ListedStop[],
 ): readonly PlannedSlide[] {
-  const toSlide = (stop: ListedStop) => ({ build: () => buildStopSlide(context, stop) });
   const commented = chapter.filter(
     ({ comments, kinds }) => comments.length > 0 && !kinds.includes('start'),
   );
-  const cause = chapter.find(({ kinds }) => !kinds.includes('start'));
-  const opening = commented.filter((stop) => stop === cause && stop.kinds.includes('fault'));
-  return [
-    ...opening.map(toSlide),
-    ...planStoryboards(context.source, chapter).map((board, at) => ({
+  const parts = planStoryboards(
+    context.source,
+    chapter,
+    commented.map(({ event }) => event),
+  );
+  const [first] = parts.flat();
+  return [...commented, null].flatMap((stop, at) => [
+    ...(parts[at] ?? []).map((board) => ({
       build: () => buildStoryboardSlide(context, board),
-      ...(at === 0 && { from: chapter[0]! }),
+      ...(board === first && { from: chapter[0]! }),
     })),
-    ...commented.slice(opening.length).map(toSlide),
-  ];
-}
-
-async function planStorySlides(
-  context: RunSlideContext,
-  stops: readonly ListedStop[],
-  repeat: DeckOptions['repeat'],
-): Promise<readonly PlannedSlide[]> {
-  const chapters = listChapters(context.source.run, stops).slice(0, MAX_SLIDES + 1);
-  return (await mapInTimeSlices(chapters, (one) => planChapterSlides(context, one), repeat)).flat();
+    ...(stop ? [{ build: () => buildStopSlide(context, stop) }] : []),
+  ]);
 }
 
 export async function buildRunDeck(
@@ -98,15 +91,19 @@ export async function buildRunDeck(
   const run = createSession(scenario, algorithm);
   await repeat(() => simulateStops(run, EVENTS_PER_SLICE));
   const { stops, warnings } = listStops(run);
+  // Planning reads an exercise's answer from the final state. Only drawing moves the playhead again.
+  run.seekEvent(run.trace.length);
   const context = { source: createPanelSource(run, stage), hasDiagram };
   const exercise = isToldInRounds(run) ? await planExerciseSlides(run, stops) : null;
   const [start, ...later] = stops.map((stop) => ({
     build: () => buildStopSlide(context, stop),
     from: stop,
   }));
+  const chapters = selection === 'steps' ? [] : listChapters(run, stops).slice(0, MAX_SLIDES + 1);
+  const story = await mapInTimeSlices(chapters, (one) => planChapterSlides(context, one), repeat);
   const planned: readonly PlannedSlide[] = [
     { build: exercise ? () => buildExerciseSlide(context, exercise.question) : start!.build },
-    ...(selection === 'steps' ? later : await planStorySlides(context, stops, repeat)),
+    ...(selection === 'steps' ? later : story.flat()),
     ...(exercise?.answers ?? []).map((one) => ({ build: () => buildExerciseSlide(context, one) })),
   ];
   const kept = planned.slice(0, MAX_SLIDES);

@@ -18,7 +18,7 @@ import { computeExerciseAnswer } from '../../session/exercises/exerciseAnswer';
 import { findExerciseSource } from '../../session/exercises/exerciseSource';
 import { asksAboutLog } from '../../session/exercises/logTopic';
 import { findHighlightEvent } from '../../session/goals/findHighlightEvent';
-import type { Session } from '../../session/types';
+import type { RunView } from '../../session/types';
 import { hasLogPanels } from '../storyboard/stepPanels';
 import { describeFormulas } from './formulaParagraphs';
 import type { ExerciseSlide } from './runSlides';
@@ -38,7 +38,7 @@ const toBold = (text: string): Paragraph => ({ segments: [{ text, strong: true }
 const formatConventions = (conventions: readonly ConventionInForce[]): string =>
   conventions.map(({ label, valueLabel }) => `${label}: ${valueLabel}.`).join('\n');
 
-function describeElection(run: Session, answer: ExerciseAnswer): readonly Paragraph[] {
+function describeElection(run: RunView, answer: ExerciseAnswer): readonly Paragraph[] {
   const wait = describeTimeoutWait(run, answer);
   const remarks = [explainResult(run, answer), describeAnswerEnd(run, answer)];
   return [
@@ -51,12 +51,12 @@ function describeElection(run: Session, answer: ExerciseAnswer): readonly Paragr
 }
 
 /** Without a leader, nothing is replicated. */
-const hasLogResult = (run: Session, { log, isOnlyAboutLog }: ExerciseAnswer): boolean =>
+const hasLogResult = (run: RunView, { log, isOnlyAboutLog }: ExerciseAnswer): boolean =>
   log !== undefined && asksAboutLog(run) && (isOnlyAboutLog === true || run.selfBeliefs.length > 0);
 
-/** The playhead is at the run's end. `logQuestion` goes before the log's answer. */
+/** `logQuestion` goes before the log's answer. */
 async function planAnswers(
-  run: Session,
+  run: RunView,
   answer: ExerciseAnswer,
   logQuestion: readonly ExerciseSlide[],
 ): Promise<readonly ExerciseSlide[]> {
@@ -79,13 +79,13 @@ async function planAnswers(
   return [...votes, { ...outcome, ...(showsLogs && finalLogs) }];
 }
 
+/** The playhead is at the run's end. */
 export async function planExerciseSlides(
-  run: Session,
+  run: RunView,
   stops: readonly Stop[],
 ): Promise<ExerciseSlides> {
   const { t } = i18next;
   const source = await findExerciseSource(run.scenario, run.algorithm);
-  run.seekEvent(run.trace.length);
   const answer = computeExerciseAnswer(run);
   const { givens, prompt, omitted, log } = poseBriefQuestion(
     run,

@@ -9,7 +9,7 @@ import {
   formatFormulaInputs,
   listSends,
 } from '../../session/exercises/exerciseAnswer';
-import type { Session } from '../../session/types';
+import type { RunView } from '../../session/types';
 import { toParagraphs } from './slideLayouts';
 import type { Paragraph } from './slideTypes';
 
@@ -27,7 +27,7 @@ const toParagraph = (one: EvaluatedFormula): Paragraph => ({
 });
 
 /** Prefers a formula that gives this run's count. Otherwise lists the bounds that hold for it. */
-export function describeFormulas(run: Session, answer: ExerciseAnswer): readonly Paragraph[] {
+export function describeFormulas(run: RunView, answer: ExerciseAnswer): readonly Paragraph[] {
   const isCounted = createCountingTest(run);
   const counted = listSends(run).filter(({ index }) => isCounted(index));
   const compared = findDefinition(run.scenario)?.countsLiveNodesOnly

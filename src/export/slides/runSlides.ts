@@ -1,4 +1,4 @@
-/** Builds the slide of a storyboard, and that of a single stop. These functions move the playhead. */
+/** Draws the planned slides of a run, which moves the playhead. */
 import i18next from 'i18next';
 import { listShownComments } from '../../comments/placeComments';
 import type { Stop } from '../../comments/stopTypes';
@@ -8,23 +8,18 @@ import { describeOutcome } from '../../narration/outcomes/describeOutcome';
 import { getRoundNumber } from '../../narration/rounds/rounds';
 import { summarizeRound } from '../../narration/rounds/roundSummary';
 import { isToldInRounds } from '../../narration/steps/chapters';
-import { formatStepTime } from '../../narration/steps/rowLabels';
+import { tellStep } from '../../narration/steps/stepRecord';
+import { joinLine, toPlainLine } from '../../narration/steps/textLine';
 import { seekSessionToPosition } from '../../session/seekSessionToPosition';
-import type { Playhead, Session } from '../../session/types';
+import type { Playhead } from '../../session/types';
+import { drawLatestSteps } from '../steps/stepsImage';
 import { markTruth } from '../storyboard/planStoryboards';
-import {
-  chooseSubject,
-  describePanelStep,
-  getPanelPosition,
-  joinLine,
-  toPlainLine,
-} from '../storyboard/stepPanels';
+import { chooseSubject, getPanelPosition } from '../storyboard/stepPanels';
 import type { PanelSource, Storyboard } from '../storyboard/storyboardTypes';
 import { PICTURE_FRAMES, toParagraphs } from './slideLayouts';
-import type { SlideLink } from './slideLinks';
 import { createSlideLink } from './slideLinks';
-import { drawPanelPictures, drawStoryboardPictures } from './slidePictures';
-import type { DeckSlide } from './slideTypes';
+import { drawStoryboardPictures, toPicture } from './slidePictures';
+import type { DeckSlide, Frame } from './slideTypes';
 
 export interface RunSlideContext {
   readonly source: PanelSource;
@@ -34,26 +29,27 @@ export interface RunSlideContext {
 /** The number of characters that can be read at a glance. */
 const MAX_CAPTION_LENGTH = 176;
 
-export function linkTo(run: Session, position: Playhead): SlideLink {
-  seekSessionToPosition(run, position);
-  return createSlideLink([run]);
-}
-
 /** The link opens the first panel, from which the lecturer can play the rest. */
-export function buildStoryboardSlide({ source }: RunSlideContext, board: Storyboard): DeckSlide {
+function buildSlide(
+  source: PanelSource,
+  texts: Pick<DeckSlide, 'layout' | 'title' | 'body'> & Partial<DeckSlide>,
+  board: Pick<Storyboard, 'panels' | 'panelsBefore'>,
+  area?: Frame,
+): DeckSlide {
+  const pictures = drawStoryboardPictures(source, board, area);
   const { subject, position, source: { run } = source } = board.panels[0]!;
   const start = subject.of === 'trail' ? subject.trail.starts[0]! : null;
   const from = start === null ? position : { event: start + 1, us: run.trace.timeUs(start) };
-  return {
-    layout: 'Storyboard',
-    title: board.title,
-    body: toParagraphs(board.detail),
-    pictures: drawStoryboardPictures(source, board),
-    footer: '',
-    ...linkTo(run, from),
-    notes: '',
-  };
+  seekSessionToPosition(run, from);
+  return { footer: '', notes: '', ...texts, pictures, ...createSlideLink([run]) };
 }
+
+export const buildStoryboardSlide = ({ source }: RunSlideContext, board: Storyboard): DeckSlide =>
+  buildSlide(
+    source,
+    { layout: 'Storyboard', title: board.title, body: toParagraphs(board.detail) },
+    board,
+  );
 
 /** Returns what the stop's slide says without a comment. The playhead is at the stop. */
 function describeStop(
@@ -68,34 +64,39 @@ function describeStop(
   }
   if (step === null || isAtRest)
     return { title: i18next.t('slides.start'), text: say(explainLeadershipStatus(run)) };
-  const row = joinLine(describePanelStep(run, step));
+  const row = joinLine(tellStep(run, step).sentence);
   if (!isToldInRounds(run))
     return { title: row, text: formatCaptionText(run, caption!, say, MAX_CAPTION_LENGTH) };
   const { summary } = summarizeRound(run, getRoundNumber(us), say, {
     untilEvent: stop.event,
     maxLength: MAX_CAPTION_LENGTH,
   });
-  return { title: `${formatStepTime(run, step)}: ${row}`, text: summary };
+  return { title: `${tellStep(run, step).time}: ${row}`, text: summary };
 }
 
 export function buildStopSlide({ source, hasDiagram }: RunSlideContext, stop: Stop): DeckSlide {
-  const { run } = source;
+  const { run, formatter } = source;
   const isStart = stop.kinds.includes('start');
   const subject = chooseSubject(run, isStart ? null : stop.step);
   const position = isStart ? { event: stop.event, us: stop.us } : getPanelPosition(run, stop);
   seekSessionToPosition(run, position);
   const { title, text } = describeStop(source, stop, isStart);
   const panel = { position, subject, caption: [], description: text || title };
-  const steps = hasDiagram && !isStart ? { kept: listShownComments(run) } : null;
-  return {
-    layout: 'Picture above text',
-    title: stop.title ?? title,
-    body: toParagraphs(stop.say ?? text),
-    pictures: drawPanelPictures(source, panel, PICTURE_FRAMES.above, steps),
-    footer: markTruth(source),
-    ...linkTo(run, position),
-    notes: '',
-  };
+  const { above, besideDiagram, diagram } = PICTURE_FRAMES;
+  const steps =
+    hasDiagram &&
+    !isStart &&
+    drawLatestSteps(run, formatter, diagram, { kept: listShownComments(run) });
+  const texts = { title: stop.title ?? title, body: toParagraphs(stop.say ?? text) };
+  const slide = buildSlide(
+    source,
+    { ...texts, layout: 'Picture above text', footer: markTruth(source) },
+    { panels: [panel], panelsBefore: 0 },
+    steps ? besideDiagram : above,
+  );
+  return steps
+    ? { ...slide, pictures: slide.pictures.toSpliced(1, 0, toPicture(steps, diagram)) }
+    : slide;
 }
 
 /** A question or an answer, beside the state at `position`. */
@@ -111,14 +112,7 @@ export function buildExerciseSlide(
   { title, body, position, logsCaption = '', notes = '' }: ExerciseSlide,
 ): DeckSlide {
   const subject = { of: logsCaption === '' ? 'state' : 'logs' } as const;
-  const panel = { position, subject, caption: toPlainLine(logsCaption) };
-  return {
-    layout: 'Picture beside text',
-    title,
-    body,
-    pictures: drawPanelPictures(source, panel, PICTURE_FRAMES.beside, null),
-    footer: '',
-    ...linkTo(source.run, position),
-    notes,
-  };
+  const panels = [{ position, subject, caption: toPlainLine(logsCaption) }];
+  const texts = { layout: 'Picture beside text', title, body, notes } as const;
+  return buildSlide(source, texts, { panels, panelsBefore: 0 }, PICTURE_FRAMES.beside);
 }

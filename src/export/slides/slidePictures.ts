@@ -1,7 +1,6 @@
 /** Draws the pictures of a slide with the renderers of exported images, at the runs' playheads. */
 import type { NodeId } from '../../engine/protocol';
 import type { ListOptions } from '../../narration/outcomes/listedSteps';
-import { seekSessionToPosition } from '../../session/seekSessionToPosition';
 import type { RunView } from '../../session/types';
 import { addBugLabel } from '../bugLabel';
 import type { StageExportOptions } from '../clusterViewImage';
@@ -11,7 +10,7 @@ import { drawClusterComparisonImage } from '../comparisonImage';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { SLIDE_SIZE_PX, SLIDE_VIEWBOX_SIZE } from '../renderRunSvg';
 import { drawPanels } from '../storyboard/drawStoryboard';
-import type { Panel, PanelSource, Storyboard } from '../storyboard/storyboardTypes';
+import type { PanelSource, Storyboard } from '../storyboard/storyboardTypes';
 import { drawLatestSteps } from '../steps/stepsImage';
 import type { SvgDrawing } from '../svgDocument';
 import { renderSvgDocument } from '../svgDocument';
@@ -76,21 +75,6 @@ export const drawStoryboardPictures = (
   area?: Frame,
 ): readonly SlidePicture[] =>
   drawPanels(source, board, area).map(({ drawing, frame }) => toPicture(drawing, frame));
-
-/** Draws one panel in `area`, and the message diagram beside it if `steps` says which steps it may list. */
-export function drawPanelPictures(
-  source: PanelSource,
-  panel: Panel,
-  area: Frame,
-  steps: ListOptions | null,
-): readonly SlidePicture[] {
-  const { besideDiagram, diagram } = PICTURE_FRAMES;
-  seekSessionToPosition(source.run, panel.position);
-  const drawn = steps && drawLatestSteps(source.run, source.formatter, diagram, steps);
-  const board = { panels: [panel], panelsBefore: 0 };
-  const pictures = drawStoryboardPictures(source, board, drawn ? besideDiagram : area);
-  return drawn ? pictures.toSpliced(1, 0, toPicture(drawn, diagram)) : pictures;
-}
 
 export function drawComparisonPicture(comparison: Omit<ComparisonSlide, 'title'>): SlidePicture {
   const frame = PICTURE_FRAMES.above;

@@ -10,7 +10,8 @@ import { countStartupEvents } from '../../lib/countStartupEvents';
 import { keepFormulasTogether } from '../../lib/keepFormulasTogether';
 import { listStarters } from '../../session/exercises/describeExercise';
 import type { ExerciseAnswer } from '../../session/exercises/exerciseAnswer';
-import type { Session } from '../../session/types';
+import { viewAfter } from '../../session/replay/viewAfter';
+import type { RunView } from '../../session/types';
 import { createExportTextFormatter } from '../exportTextFormatter';
 import { listVoteTables } from '../solution/voteTables';
 import type { VoteTable } from '../solution/voteTables';
@@ -25,12 +26,12 @@ const toRow = (head: string, rest: string, isStrong = true): Paragraph => ({
   ],
 });
 
-const getStart = (run: Session): Pick<ExerciseSlide, 'position' | 'logsCaption'> => ({
+const getStart = (run: RunView): Pick<ExerciseSlide, 'position' | 'logsCaption'> => ({
   position: { event: countStartupEvents(run), us: 0 },
   logsCaption: i18next.t('slides.initialLogs'),
 });
 
-function planVotes(run: Session, table: VoteTable): ExerciseSlide {
+function planVotes(run: RunView, table: VoteTable): ExerciseSlide {
   const { t } = i18next;
   const { candidate, votes, needed, attemptSuffix = '' } = table;
   const attempt = run.facts.findLast((one) => one.fact === 'attempt' && one.node === candidate);
@@ -51,11 +52,10 @@ function planVotes(run: Session, table: VoteTable): ExerciseSlide {
   };
 }
 
-function planPossibleWinners(run: Session): readonly ExerciseSlide[] {
+function planPossibleWinners(run: RunView): readonly ExerciseSlide[] {
   const { t } = i18next;
   const start = getStart(run);
-  run.seekEvent(start.position.event);
-  const { world } = run;
+  const { world } = viewAfter(run, start.position.event);
   const winners = listPossibleWinners(run, world);
   if (winners === null) return [];
   const servers = listServers(run);
@@ -77,9 +77,9 @@ function planPossibleWinners(run: Session): readonly ExerciseSlide[] {
   return [{ title, body: [...premise, ...rows.map(({ row }) => row)], ...start }];
 }
 
-/** Returns no slides unless given logs decide the votes. Moves the playhead. */
+/** Returns no slides unless given logs decide the votes. */
 export async function planVoteSlides(
-  run: Session,
+  run: RunView,
   answer: ExerciseAnswer,
 ): Promise<readonly ExerciseSlide[]> {
   const logs = Object.values(run.scenario.initial?.logs ?? {});

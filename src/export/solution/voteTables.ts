@@ -6,7 +6,8 @@ import { formatAttemptSuffix } from '../../session/exercises/exerciseElections';
 import { findDefinition } from '../../scenario/exercise/definitions';
 import type { ExerciseAnswer } from '../../session/exercises/exerciseAnswer';
 import { readLogGrid } from '../../session/logs/logGrid';
-import type { Session } from '../../session/types';
+import { viewAfter } from '../../session/replay/viewAfter';
+import type { RunView } from '../../session/types';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { countStartupEvents } from '../../lib/countStartupEvents';
 
@@ -26,10 +27,10 @@ export interface VoteTable {
 
 /**
  * The votes are the ones cast in the run. The predictor only supplies the reasons, from the state in
- * which each server got the request. Moves the playhead.
+ * which each server got the request.
  */
 export function listVoteTables(
-  run: Session,
+  run: RunView,
   { votes, winner, total }: ExerciseAnswer,
   { predict }: VotePredictor,
   say: ExportTextFormatter['say'],
@@ -37,8 +38,7 @@ export function listVoteTables(
   const { trace } = run;
   const servers = readLogGrid(run)?.rows.map(({ node }) => node) ?? [];
   const predictAt = (event: number, candidate: NodeId, node: NodeId) => {
-    run.seekEvent(event);
-    const { votes: predicted, needed } = predict(run.world, servers, candidate);
+    const { votes: predicted, needed } = predict(viewAfter(run, event).world, servers, candidate);
     const vote = predicted.find((one) => one.node === node);
     if (vote === undefined) throw new Error(`No vote was predicted for ${node}`);
     return { isGranted: vote.isGranted, reason: say(vote.reason), needed };
@@ -54,8 +54,7 @@ export function listVoteTables(
   ) {
     const rows = servers.map((node) => {
       const predicted = predictAt(countStartupEvents(run), winner, node);
-      run.seekEvent(trace.length);
-      const { up, belief } = run.world.node(node);
+      const { up, belief } = viewAfter(run, trace.length).world.node(node);
       const isGranted = up && belief.leader === winner;
       if (isGranted === predicted.isGranted) return { ...predicted, node };
       const reason = `${isGranted ? 'Follows' : 'Does not follow'} ${formatNode(winner, run.nodeWord)} when the run ends`;

@@ -4,23 +4,17 @@ import { MIN_FONT_PX, estimateTextWidth } from '../../drawing/fontMetrics';
 import type { OutcomeText } from '../../narration/outcomes/describeOutcome';
 import type { PlacedRow } from '../../drawing/steps/diagramTypes';
 import type { SentGroup } from '../../drawing/steps/stepMessages';
-import {
-  formatBandTraffic,
-  formatCopies,
-  formatStepTime,
-  formatWait,
-  splitSubject,
-} from '../../narration/steps/rowLabels';
-import { describeRow } from '../../narration/steps/rowText';
+import { formatBandTraffic, formatCopies, formatWait } from '../../narration/steps/rowLabels';
 import type { RunStep } from '../../narration/steps/stepList';
+import { tellStep } from '../../narration/steps/stepRecord';
 import { isBand, isStep } from '../../narration/steps/stepRows';
 import type { Band, StepRow } from '../../narration/steps/stepRows';
 import type { PhraseFormatter } from '../../narration/phraseFormat';
+import type { TextLine } from '../../narration/steps/textLine';
 import { MessageSample, getMessageSampleWidth } from '../../render/steps/StepDiagram';
 import type { RunView } from '../../session/types';
 import { describeOutcomeRow } from './outcomeRows';
 import { wrapStyledText } from './wrapStyledText';
-import type { TextLine } from './wrapStyledText';
 
 const TEXT_PX = 15;
 const LINE_HEIGHT = 18;
@@ -91,11 +85,13 @@ function drawSentLines(group: SentGroup, width: number): readonly ReactNode[] {
 
 function drawTextLines(run: RunView, step: RunStep, width: number): readonly ReactNode[] {
   const fill = step.isCommand ? 'var(--alarm-text)' : 'var(--ink)';
-  return describeRow(run, step)
-    .flatMap(({ subject, predicate }) => {
-      const names = splitSubject(subject).map(({ text, isName }) => ({ text, isBold: isName }));
-      const rest = { text: subject === '' ? predicate : ` ${predicate}`, isBold: step.isCommand };
-      return wrapStyledText([...names, rest], TEXT_PX, width);
+  return tellStep(run, step)
+    .lines.flatMap(({ subject, predicate }) => {
+      const rest = {
+        text: subject.length === 0 ? predicate : ` ${predicate}`,
+        isBold: step.isCommand,
+      };
+      return wrapStyledText([...subject, rest], TEXT_PX, width);
     })
     .map((line, at) => (
       <text key={at} y={5} fontSize={TEXT_PX} fill={fill}>
@@ -127,7 +123,7 @@ function drawStep(
         {stackLines(second, left + textWidth + GAP)}
         {!isNarrow && (
           <text x={right} y={4.5} textAnchor="end" {...SMALL_TEXT}>
-            {formatStepTime(run, step)}
+            {tellStep(run, step).time}
           </text>
         )}
       </>
@@ -194,7 +190,7 @@ export function drawRows(
   frame: RowFrame,
   say: PhraseFormatter,
 ): { readonly placed: readonly PlacedRow[]; readonly drawn: ReactNode } {
-  const times = rows.map((row) => (isStep(row) ? formatStepTime(run, row) : ''));
+  const times = rows.map((row) => (isStep(row) ? tellStep(run, row).time : ''));
   const timeWidth = Math.max(...times.map((time) => estimateTextWidth(time, MIN_FONT_PX)));
   const placed: PlacedRow[] = [];
   const drawn = rows.map((row, at) => {

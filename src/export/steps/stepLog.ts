@@ -4,10 +4,10 @@ import { groupSentByStep, listStepMessages } from '../../drawing/steps/stepMessa
 import type { SentGroup } from '../../drawing/steps/stepMessages';
 import { formatOutcomeText } from '../../narration/outcomes/describeOutcome';
 import { iterateListedSteps } from '../../narration/outcomes/listedSteps';
-import { formatCopies, formatStepTime } from '../../narration/steps/rowLabels';
-import { describeRow, formatRow } from '../../narration/steps/rowText';
+import { formatCopies } from '../../narration/steps/rowLabels';
 import type { RunStep } from '../../narration/steps/stepList';
 import { cutStep } from '../../narration/steps/stepList';
+import { tellStep } from '../../narration/steps/stepRecord';
 import type { OutcomeRow } from '../../narration/steps/stepRows';
 import { isStep, mergeRows } from '../../narration/steps/stepRows';
 import type { RunView } from '../../session/types';
@@ -61,12 +61,12 @@ export function formatStepLog(
   const events = steps.flatMap((step) => step.events);
   const sent = groupSentByStep(steps, listStepMessages(run, events), run.trace.countAt(range.toUs));
   const { say } = createExportTextFormatter(run);
-  const times = rows.map((row) => (isStep(row) ? formatStepTime(run, row) : 'Outcome'));
+  const times = rows.map((row) => (isStep(row) ? tellStep(run, row).time : 'Outcome'));
   const width = times.reduce((widest, { length }) => Math.max(widest, length), 0);
   const formatText = (row: RunStep | OutcomeRow): string => {
     if (!isStep(row)) return formatOutcomeText(describeOutcomeRow(run, row.outcome, say));
     const names = (sent.get(row.first) ?? []).map(formatSent).join(', ');
-    return `${formatRow(describeRow(run, row))}${names === '' ? '' : `  [${names}]`}`;
+    return `${tellStep(run, row).text}${names === '' ? '' : `  [${names}]`}`;
   };
   const lines = rows.map((row, at) => `${times[at]!.padStart(width)}  ${formatText(row)}`);
   const label = formatBugLabel(run);

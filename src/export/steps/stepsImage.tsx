@@ -12,7 +12,7 @@ import {
 } from '../../narration/cluster-status/explainLeadershipStatus';
 import { formatOutcomeText } from '../../narration/outcomes/describeOutcome';
 import type { ListOptions } from '../../narration/outcomes/listedSteps';
-import { describeRow, formatRow } from '../../narration/steps/rowText';
+import { tellStep } from '../../narration/steps/stepRecord';
 import { findBand, insertBands, isStep, mergeRows } from '../../narration/steps/stepRows';
 import { LaneHeads, StepDiagram } from '../../render/steps/StepDiagram';
 import { getEntryOf } from '../../scenario/library/algorithmEntries';
@@ -208,7 +208,7 @@ const describeRows = (
 ): readonly string[] =>
   mergeRows(steps, outcomes).map((row) =>
     isStep(row)
-      ? `${formatRow(describeRow(run, row))}.`
+      ? `${tellStep(run, row).text}.`
       : formatOutcomeText(describeOutcomeRow(run, row.outcome, say)),
   );
 

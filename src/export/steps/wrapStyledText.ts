@@ -1,12 +1,6 @@
 /** Wraps text that is partly bold, since SVG does not wrap text itself. */
 import { estimateTextWidth } from '../../drawing/fontMetrics';
-
-export interface TextPart {
-  readonly text: string;
-  readonly isBold: boolean;
-}
-
-export type TextLine = readonly TextPart[];
+import type { TextLine, TextPart } from '../../narration/steps/textLine';
 
 /** Breaks at spaces, and inside a word only if the word is wider than a line. */
 export function wrapStyledText(parts: TextLine, sizePx: number, width: number): TextLine[] {

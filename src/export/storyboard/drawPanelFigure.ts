@@ -47,8 +47,6 @@ const MIN_WIDTH = 380;
 /** In less room, a service's lanes are too short for their messages. */
 const MIN_SIZE_WITH_CARDS = { width: 620, height: 260 };
 
-const MIN_WIDTH_FOR_RULE = 800;
-
 const LOG_CELL = { size: 26, gap: 4, maxScale: 2 };
 const MIN_LOG_COLUMNS = 3;
 const VOTES_GAP = 20;
@@ -122,7 +120,7 @@ export function buildPanelScene(
   const view = {
     ...createStaticSceneOptions(formatter, size, stage),
     resting: undefined,
-    omitsLogs: true,
+    isPanel: true,
   };
   const cache = createStageSceneCache();
   const frame = buildStageScene(run, view, cache);
@@ -132,15 +130,7 @@ export function buildPanelScene(
   const nodes = frame.nodes
     .map((node) => simplifyNode(node, isSmall || subject.of === 'trail'))
     .map((node) => (isSmall ? moveLabelOutward(node, size) : node));
-  // Each small panel would repeat a service's rule.
-  const { title = '', detail = '' } = run.algorithm.presentation.centerText ?? {};
-  const rule =
-    size.width < MIN_WIDTH_FOR_RULE ? [title, detail].map((key) => formatter.words(key)) : [];
-  const figures = frame.figures && {
-    ...frame.figures,
-    texts: frame.figures.texts.filter(({ text }) => !rule.includes(text)),
-  };
-  const still = { ...frame, ...(figures && { figures }), nodes, centerText: null, breaks: [] };
+  const still = { ...frame, nodes };
   if (subject.of === 'state' || subject.of === 'logs') return { ...still, messages: [] };
   const content =
     subject.of === 'trail' ? subject.trail.content : selectFigureContent(run, subject);
@@ -172,7 +162,7 @@ function drawCluster(source: PanelSource, subject: PanelSubject, size: Size): Pa
   return { shape, symbols, hasReplies, elections };
 }
 
-export const countLogColumns = (run: RunView): number =>
+export const countLogColumns = (run: Pick<RunView, 'algorithm' | 'world'>): number =>
   Math.max(MIN_LOG_COLUMNS, Math.min(MAX_LOG_COLUMNS, readLogGrid(run)?.lastIndex ?? 0));
 
 /** The votes of the latest election go beside a grid that has the slide to itself. */

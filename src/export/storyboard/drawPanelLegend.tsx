@@ -1,5 +1,6 @@
 /** Explains the symbols of some panels, in one or two lines. */
 import { LEGEND_ENTRY_ORDER } from '../../drawing/legend/buildLegend';
+import { layoutLegendEntries } from '../../drawing/legend/legendLayout';
 import type { LegendKey } from '../../drawing/legend/legendSymbolIds';
 import { formatLegendEntry } from '../../drawing/legend/legendText';
 import { estimateTextWidth } from '../../drawing/fontMetrics';
@@ -83,16 +84,11 @@ function listEntries(
 
 /** Entries for which the lines have no room are left out. */
 function breakIntoLines(entries: readonly Entry[], width: number) {
-  const placed: (Entry & { readonly x: number; readonly line: number })[] = [];
-  let [x, line] = [0, 0];
-  for (const entry of entries) {
-    const own = entry.iconWidth + ICON_GAP + estimateTextWidth(entry.text, FONT_PX);
-    if (x + own > width && line < LINE_HEIGHTS.length - 1) [x, line] = [0, line + 1];
-    if (x + own > width) continue;
-    placed.push({ ...entry, x, line });
-    x += own + GAP;
-  }
-  return placed;
+  const widths = entries.map(
+    (one) => one.iconWidth + ICON_GAP + estimateTextWidth(one.text, FONT_PX),
+  );
+  const places = layoutLegendEntries(widths, { width, lines: LINE_HEIGHTS.length, gap: GAP });
+  return places.map((place) => ({ ...entries[place.index]!, ...place }));
 }
 
 /** Returns null if there is nothing to explain. */

@@ -14,6 +14,7 @@ import { NARROW_STAGE_WIDTH_PX } from '../../drawing/nodes/labelSizes';
 import type { NodeId } from '../../engine/protocol';
 import { getPartitionSides } from '../../lib/graphs/partitionSides';
 import { readAtEvent } from '../../session/replay/readAtEvent';
+import { viewAfter } from '../../session/replay/viewAfter';
 import type { RunView, Session } from '../../session/types';
 import { createStaticSceneOptions } from '../clusterViewImage';
 import type { ExportTextFormatter } from '../exportTextFormatter';
@@ -66,12 +67,10 @@ function stretch(
   };
 }
 
-function findFirstSides(run: Session): readonly (readonly NodeId[])[] {
+function findFirstSides(run: RunView): readonly (readonly NodeId[])[] {
   for (const { outcome } of run.commands.toSorted((a, b) => a.us - b.us)) {
     if (outcome === null) continue;
-    const { sides } = readAtEvent(run, outcome.event + 1, () =>
-      getPartitionSides(run.world.groups),
-    );
+    const { sides } = getPartitionSides(viewAfter(run, outcome.event + 1).world.groups);
     if (sides.length > 1) return sides;
   }
   return [];
@@ -89,7 +88,7 @@ function seat(ids: readonly NodeId[], sides: readonly (readonly NodeId[])[]): re
 }
 
 /** Seats the nodes in the order that the first partition needs. */
-function createPanelLayout(run: Session, hasLabels: boolean): NodeLayoutChooser {
+function createPanelLayout(run: RunView, hasLabels: boolean): NodeLayoutChooser {
   const sides = findFirstSides(run);
   return (given, view) => {
     // The order of a ring or a chain has a meaning.

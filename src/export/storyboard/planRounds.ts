@@ -4,32 +4,26 @@ import { ROUND_US, getRoundNumber, getStartEvent } from '../../narration/rounds/
 import { getRunHistory } from '../../narration/runHistoryIndex';
 import { formatNodes } from '../../narration/steps/rowTemplate';
 import type { RunStep } from '../../narration/steps/stepList';
+import { tellStep } from '../../narration/steps/stepRecord';
+import type { TextLine } from '../../narration/steps/textLine';
+import { toPlainLine } from '../../narration/steps/textLine';
+import { getClockUs } from '../../session/clockTime';
 import {
   formatElectionCost,
   formatMessageSum,
   formatOutcome,
 } from '../../session/exercises/describeAnswer';
 import { describeTimeoutWait } from '../../session/exercises/describeTimeoutWait';
-import { computeExerciseAnswer, countUpToPlayhead } from '../../session/exercises/exerciseAnswer';
+import { computeExerciseAnswer, countBetween } from '../../session/exercises/exerciseAnswer';
 import { asksAboutLog } from '../../session/exercises/logTopic';
-import { seekSessionToPosition } from '../../session/seekSessionToPosition';
-import type { RunView } from '../../session/types';
-import type { TextLine } from '../steps/wrapStyledText';
+import { viewAfter } from '../../session/replay/viewAfter';
+import type { Playhead, RunView } from '../../session/types';
 import type { SplitVote } from './findSplitVotes';
 import { findSplitVotes } from './findSplitVotes';
 import { planTrails } from './planTrails';
-import { getMaxPanels, splitIntoStoryboards } from './splitIntoStoryboards';
-import {
-  chooseSubject,
-  describePanelStep,
-  getPanelPosition,
-  isAboutLogs,
-  isOnlyReceiving,
-  toPlainLine,
-  changesLeader,
-  countElectionSends,
-} from './stepPanels';
-import type { Panel, PanelSource, PanelSubject, Storyboard } from './storyboardTypes';
+import { getMaxPanels } from './splitIntoStoryboards';
+import { chooseSubject, getPanelPosition, isAboutLogs, isOnlyReceiving } from './stepPanels';
+import type { Panel, PanelSubject, Story, StorySource } from './storyboardTypes';
 
 /** Of more rounds, only evenly spaced ones are drawn. The totals still count them all. */
 const MAX_ROUNDS = 12;
@@ -43,27 +37,27 @@ function thinOut<T>(all: readonly T[], most: number): readonly T[] {
 }
 
 /** Returns the stops up to the election's last round, or all if the question is also about the log. */
-export function listAskedRounds(run: RunView, stops: readonly Stop[]): readonly Stop[] {
+function listAskedRounds(run: RunView, stops: readonly Stop[]): readonly Stop[] {
   const { trace } = run;
   const isElecting = (event: number): boolean =>
     trace.kind(event) === 'command' ||
     (trace.messageOf(event) >= 0 && trace.isElectionMessage(trace.messageOf(event)));
   const rounds = stops.filter(
     ({ step, event }) =>
-      step !== null && (event > getStartEvent(run) || countElectionSends(run, step) > 0),
+      step !== null && (event > getStartEvent(run) || tellStep(run, step).electionSends > 0),
   );
   const last = rounds.findLastIndex(
     ({ step }) =>
       step!.events.some(isElecting) ||
-      changesLeader(run, step!) ||
-      countElectionSends(run, step!) > 0,
+      tellStep(run, step!).changesLeader ||
+      tellStep(run, step!).electionSends > 0,
   );
   return last < 0 || asksAboutLog(run) ? rounds : rounds.slice(0, last + 1);
 }
 
 /** True if the nodes only react to messages, and none becomes a candidate or a leader. */
 const isOnlyAnswering = (run: RunView, step: RunStep): boolean =>
-  !changesLeader(run, step) &&
+  !tellStep(run, step).changesLeader &&
   step.events.every((event) => !['command', 'timer'].includes(run.trace.kind(event))) &&
   getRunHistory(run)
     .factsIn(step.first, step.until)
@@ -86,7 +80,7 @@ const placeSplitVotes = (
   );
 
 function describeSplitVote(
-  { run, formatter: { t } }: PanelSource,
+  { run, formatter: { t } }: StorySource,
   { tallies, majority }: SplitVote,
 ): TextLine {
   const candidates = tallies.map(({ node }) => node);
@@ -99,23 +93,20 @@ function describeSplitVote(
 }
 
 /** A message that a convention leaves out is still drawn, so the total mentions it. */
-function describeTotal({ run, formatter: { t } }: PanelSource): string {
-  const { total, uncounted } = countUpToPlayhead(run)!;
+function describeTotal({ run, formatter: { t } }: StorySource, position: Playhead): string {
+  const to = { event: position.event, us: getClockUs(run, position) };
+  const { total, uncounted } = countBetween(run, 0, to, () => viewAfter(run, to.event).world)!;
   return t(uncounted > 0 ? 'storyboard.partialTotal' : 'storyboard.total', {
     count: total,
     uncounted,
   });
 }
 
-export function planRounds(source: PanelSource, stops: readonly Stop[]): readonly Storyboard[] {
-  const {
-    run,
-    formatter: { t },
-  } = source;
+export function planRounds(source: StorySource, stops: readonly Stop[]): Story | null {
+  const { run } = source;
+  const { t } = source.formatter;
   const rounds = listAskedRounds(run, stops);
-  if (rounds.length === 0) return [];
-  run.seekEvent(run.trace.length);
-  const end = run.playhead;
+  if (rounds.length === 0) return null;
   const answer = computeExerciseAnswer(run);
   const isCounted = answer !== null && !answer.isOnlyAboutLog;
   const splits = findSplitVotes(run);
@@ -123,19 +114,22 @@ export function planRounds(source: PanelSource, stops: readonly Stop[]): readonl
     ? `${formatOutcome(answer)}, after ${formatElectionCost(run.scenario, answer)}`
     : t('storyboard.rounds');
   const heading = {
+    opening: t('storyboard.rounds'),
     title: splits.length > 0 ? `${t('storyboard.splitVote')}. ${outcome}` : outcome,
     detail: isCounted
       ? [formatMessageSum(answer), describeTimeoutWait(run, answer)].filter(Boolean).join(' · ')
       : '',
   };
   const isRing = run.algorithm.presentation.layout === 'ring';
-  const start = rounds.find(({ step }) => countElectionSends(run, step!) > 0);
-  const figures = start ? planTrails(source, heading, start.step!, end) : [];
-  if (figures.length > 0) return figures;
+  const start = rounds.find(({ step }) => tellStep(run, step!).electionSends > 0);
+  const trails = start && planTrails(source, start.step!, run.playhead);
+  if (trails) return { ...heading, ...trails };
   // On a ring, the rounds in which a single message travels on all look alike.
   const isTelling = (step: RunStep): boolean =>
     isRing
-      ? countElectionSends(run, step) > 1 || changesLeader(run, step) || step === start?.step
+      ? tellStep(run, step).electionSends > 1 ||
+        tellStep(run, step).changesLeader ||
+        step === start?.step
       : !isOnlyReceiving(run, step) || isAboutLogs(run, step);
   // The title's time ends as the last messages arrive, so only the rounds before that are numbered.
   const startsAt = isCounted ? answer.elections[0]?.startsAt : undefined;
@@ -161,17 +155,16 @@ export function planRounds(source: PanelSource, stops: readonly Stop[]): readonl
     const subject: PanelSubject = tie?.arrivals.length
       ? { of: 'step', events: tie.arrivals }
       : chooseSubject(run, stop.step);
-    seekSessionToPosition(run, position);
-    const total = isCounted && stop.us < endUs ? describeTotal(source) : '';
+    const total = isCounted && stop.us < endUs ? describeTotal(source, position) : '';
     return {
       position,
       subject,
       label: getLabel(stop.us),
       caption: [
-        ...(tie ? describeSplitVote(source, tie) : describePanelStep(run, stop.step!)),
+        ...(tie ? describeSplitVote(source, tie) : tellStep(run, stop.step!).sentence),
         ...toPlainLine(total),
       ],
     };
   });
-  return splitIntoStoryboards(heading, panels, getMaxPanels(run));
+  return { ...heading, panels, maxPanels: getMaxPanels(run) };
 }

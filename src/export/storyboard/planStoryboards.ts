@@ -9,28 +9,19 @@ import { getRunHistory } from '../../narration/runHistoryIndex';
 import { isToldInRounds } from '../../narration/steps/chapters';
 import { getRowClause } from '../../narration/steps/rowClause';
 import { createStep, findStepAt, listSteps } from '../../narration/steps/stepList';
+import { tellStep } from '../../narration/steps/stepRecord';
+import { joinLine, toPlainLine } from '../../narration/steps/textLine';
 import { formatAlgorithmName } from '../../session/exercises/exerciseSource';
 import { findPlayedMove } from '../../session/moves/playedMoves';
-import type { Playhead, RunView, Session } from '../../session/types';
+import { viewAfter } from '../../session/replay/viewAfter';
+import type { Playhead, RunView } from '../../session/types';
 import { planFigure } from './planFigure';
 import { planRounds } from './planRounds';
 import { planTrails } from './planTrails';
-import { getMaxPanels, splitIntoStoryboards } from './splitIntoStoryboards';
-import {
-  changesLeader,
-  chooseSubject,
-  countElectionSends,
-  describePanelStep,
-  getPanelPosition,
-  isAboutLogs,
-  isActing,
-  isOnlyReceiving,
-  joinLine,
-  toPlainLine,
-} from './stepPanels';
-import type { Panel, PanelSource, Storyboard } from './storyboardTypes';
-
-type StepAt = Pick<ListedStop, 'event' | 'us' | 'step'>;
+import { cutStory, getMaxPanels, splitIntoStoryboards } from './splitIntoStoryboards';
+import { chooseSubject, getPanelPosition, isAboutLogs, isOnlyReceiving } from './stepPanels';
+import type { StepAt } from './stepPanels';
+import type { Panel, Story, Storyboard, StorySource } from './storyboardTypes';
 
 const MAX_STORYBOARDS = 2;
 /** A chapter may have this many panels, however few fit on a slide. */
@@ -53,7 +44,7 @@ function keepMostImportant(
 ): readonly ListedStop[] {
   const rate = (stop: ListedStop, at: number): number => {
     if (at <= 1 || at === stops.length - 1) return 0;
-    if (changesLeader(run, stop.step!)) return 1;
+    if (tellStep(run, stop.step!).changesLeader) return 1;
     return stop.kinds.some((kind) => kind !== 'step') ? 2 : 3;
   };
   const ranked = stops
@@ -64,17 +55,17 @@ function keepMostImportant(
 }
 
 /** Returns a text that changes with a node's role or with the leader that it knows. */
-function readRoles(run: Session, event: number): string {
-  run.seekEvent(event);
-  const nodes = run.world.ids.map((id) => run.world.node(id));
+function readRoles(run: RunView, events: number): string {
+  const { world } = viewAfter(run, events);
+  const nodes = world.ids.map((id) => world.node(id));
   return nodes.map(({ up, role, belief }) => `${up} ${role} ${belief.leader}`).join();
 }
 
 /** False for a stop that only has a comment, for nodes that only start up, and for a routine event at which a lasting violation is noticed. */
 function hasAction(run: RunView, { step, kinds }: ListedStop): boolean {
   if (step === null || kinds.join() === 'comment') return false;
-  if (!step.events.some((event) => isActing(run, event))) return false;
-  if (kinds.includes('start')) return countElectionSends(run, step) > 0;
+  if (!tellStep(run, step).hasAction) return false;
+  if (kinds.includes('start')) return tellStep(run, step).electionSends > 0;
   return (
     kinds.includes('fault') ||
     run.trace.findNotable(step.until - 1, -1) >= step.first ||
@@ -83,7 +74,7 @@ function hasAction(run: RunView, { step, kinds }: ListedStop): boolean {
 }
 
 /** Leaves out the steps that only receive, except the last, and a script's requests, which look like the step that handles them. */
-const selectTelling = (run: Session, told: readonly ListedStop[]): readonly ListedStop[] =>
+const selectTelling = (run: RunView, told: readonly ListedStop[]): readonly ListedStop[] =>
   told.filter((stop, at) => {
     const [step, next] = [stop.step!, told[at + 1]];
     if (next === undefined || isFault(stop) || isMove(run, stop)) return true;
@@ -97,12 +88,12 @@ function listRepeats(run: RunView, told: readonly ListedStop[], until: number): 
   const toldEvents = new Set(told.flatMap(({ step }) => step!.events));
   return listSteps(run, from, until)
     .filter(({ events }) => !events.some((event) => toldEvents.has(event)))
-    .filter((step) => countElectionSends(run, step) > 0)
+    .filter((step) => tellStep(run, step).electionSends > 0)
     .map((step) => ({ event: step.until, us: step.us, step }));
 }
 
 /** An announcement reaches the nodes in several steps. The last panel tells them all, up to `until`. */
-function joinArrivals(run: Session, last: ListedStop, from: number, until: number): ListedStop {
+function joinArrivals(run: RunView, last: ListedStop, from: number, until: number): ListedStop {
   const { trace } = run;
   const step = last.step!;
   if (!isOnlyReceiving(run, step) || isAboutLogs(run, step) || isMove(run, last)) return last;
@@ -122,7 +113,7 @@ function joinArrivals(run: Session, last: ListedStop, from: number, until: numbe
   return { ...last, ...end, step: joined };
 }
 
-function toStepPanel(run: Session, stop: StepAt): Panel {
+function toStepPanel(run: RunView, stop: StepAt): Panel {
   const step = stop.step!;
   const subject = chooseSubject(run, step);
   const isJoined = subject.of === 'step' && step.first < (findStepAt(run, step.until)?.first ?? 0);
@@ -133,38 +124,39 @@ function toStepPanel(run: Session, stop: StepAt): Panel {
   return {
     position: getPanelPosition(run, stop),
     subject: hasOwnEvents ? { of: 'step', events: step.events } : subject,
-    caption: describePanelStep(run, step),
+    caption: tellStep(run, step).sentence,
   };
 }
 
 const joinSentences = (...texts: readonly string[]): string => texts.filter(Boolean).join('. ');
 
-function planChapter(source: PanelSource, stops: readonly ListedStop[]): readonly Storyboard[] {
+function planChapter(source: StorySource, stops: readonly ListedStop[]): Story | null {
   const { run, formatter } = source;
   const acting = stops.filter((stop) => hasAction(run, stop));
   const [first, final] = [acting[0], acting.at(-1)];
-  if (first === undefined || final === undefined) return [];
+  if (first === undefined || final === undefined) return null;
   const end = stops.find(isOutcome);
   const until = toPosition(end && end.event > final.event ? end : final);
   const last = joinArrivals(run, final, first.event, until.event);
   const told = acting.with(-1, last);
   const outcome = end && describeOutcome(run, end, formatter.say);
-  const describe = (stop: ListedStop): string => joinLine(describePanelStep(run, stop.step!));
+  const describe = (stop: ListedStop): string => joinLine(tellStep(run, stop.step!).sentence);
   // A chapter that the next fault interrupts has no outcome, and moves have their last in its place.
   const opening = describe(!outcome && isMove(run, last) ? last : first);
   const both = joinSentences(opening, outcome?.title ?? '');
   const namesOpening = !outcome || (isFault(first) && both.length <= MAX_TITLE_LENGTH);
-  const heading = { title: namesOpening ? both : outcome.title, detail: outcome?.detail ?? '' };
+  const title = namesOpening ? both : outcome.title;
+  const heading = { title, detail: outcome?.detail ?? '', opening: describe(first) };
   const hasNews = outcome && readRoles(run, last.event) !== readRoles(run, until.event);
   const state = { position: until, subject: { of: 'state' } } as const;
   const steps = told.filter((stop) => !isFault(stop));
   const faults = told.slice(Number(namesOpening)).filter(isFault).map(describe);
   const whole = { ...heading, detail: joinSentences(...faults, heading.detail) };
-  const trails = steps.length > 1 ? planTrails(source, whole, steps[0]!.step!, until) : [];
-  if (trails.length > 0) return trails;
+  const trails = steps.length > 1 && planTrails(source, steps[0]!.step!, until);
+  if (trails) return { ...whole, ...trails };
   // Only a fault that is set to Result only changes roles without a step.
   if (hasNews && steps.length === 0)
-    return splitIntoStoryboards(whole, [{ ...state, caption: [] }], 1);
+    return { ...whole, panels: [{ ...state, caption: [] }], maxPanels: 1 };
   const closing = hasNews ? [{ ...state, caption: toPlainLine(outcome.title) }] : [];
   const most = getMaxPanels(run);
   const telling = selectTelling(run, told);
@@ -177,15 +169,16 @@ function planChapter(source: PanelSource, stops: readonly ListedStop[]): readonl
   const drawn = [...kept, ...(hasRoom ? repeats : [])].sort((a, b) => a.event - b.event);
   const panels = [...drawn.map((stop) => toStepPanel(run, stop)), ...closing];
   if (namesOpening && panels.length === 1)
-    return splitIntoStoryboards(heading, [{ ...panels[0]!, caption: [] }], 1);
+    return { ...heading, panels: [{ ...panels[0]!, caption: [] }], maxPanels: 1 };
   const fitted = panels.length === most + 1 ? panels.slice(spare) : panels;
   const count = telling.length + repeats.length - drawn.length;
   const note = count > 0 ? formatter.t('storyboard.omittedSteps', { count }) : '';
-  return splitIntoStoryboards(
-    { ...heading, detail: `${heading.detail} ${note}`.trim() },
-    fitted,
-    most,
-  );
+  return {
+    ...heading,
+    detail: `${heading.detail} ${note}`.trim(),
+    panels: fitted,
+    maxPanels: most,
+  };
 }
 
 /** Groups the stops of `listStops`. A figure from a paper is one chapter, and a brief one without an outcome goes on in the next. */
@@ -206,20 +199,27 @@ export function listChapters(
 }
 
 /** Under one node's view, says that the texts know more than the pictures. Otherwise it is empty. */
-export const markTruth = ({ run, stage: { seenBy }, formatter }: PanelSource): string =>
+export const markTruth = ({ run, stage: { seenBy }, formatter }: StorySource): string =>
   canSeeAs(run, seenBy) ? formatter.t('storyboard.truth', { node: formatNodeNames(seenBy) }) : '';
 
-/** Returns nothing for a chapter without steps, such as a start with a given leader. Moves the playhead. */
+/**
+ * Returns the storyboards before each of the event counts `cuts`, and then the rest. A chapter
+ * without steps, such as a start with a given leader, has none.
+ */
 export function planStoryboards(
-  source: PanelSource,
+  source: StorySource,
   chapter: readonly ListedStop[],
-): readonly Storyboard[] {
+  cuts: readonly number[] = [],
+): readonly (readonly Storyboard[])[] {
   const { run } = source;
   const plan = hasOwnSteps(run) ? planFigure : isToldInRounds(run) ? planRounds : planChapter;
   // A storyboard is often used without the rest of its deck.
   const name = run.scenario.program ? '' : formatAlgorithmName(run.scenario, run.algorithm);
-  return plan(source, chapter).map((one) => ({
-    ...one,
-    detail: [name, one.detail, markTruth(source)].filter(Boolean).join(' · '),
-  }));
+  const story = plan(source, chapter);
+  return (story ? cutStory(story, cuts) : []).map((part) =>
+    splitIntoStoryboards({
+      ...part,
+      detail: [name, part.detail, markTruth(source)].filter(Boolean).join(' · '),
+    }),
+  );
 }

@@ -1,35 +1,30 @@
 /** Tells an election on a ring in a few figures that have all its messages. */
-import type { NodeId } from '../../engine/protocol';
 import { readResult } from '../../measure/electionResult';
 import { formatActors } from '../../narration/steps/formatActors';
 import { formatNodes } from '../../narration/steps/rowTemplate';
 import type { RunStep } from '../../narration/steps/stepList';
-import { changesLeadership } from '../../narration/steps/stepList';
-import type { Playhead, RunView } from '../../session/types';
-import type { TextLine } from '../steps/wrapStyledText';
+import { changesLeadership, createStep } from '../../narration/steps/stepList';
+import { tellStep } from '../../narration/steps/stepRecord';
+import type { TextLine } from '../../narration/steps/textLine';
+import { toPlainLine, toSubjectLine } from '../../narration/steps/textLine';
+import type { Playhead } from '../../session/types';
 import { isLargeCluster } from './panelLayout';
 import type { Trail } from './selectTrail';
 import { findInitiation, hasLongValues, isAnnouncement, selectTrails } from './selectTrail';
-import { splitIntoStoryboards } from './splitIntoStoryboards';
-import { describePanelStep, toPlainLine, toSubjectLine } from './stepPanels';
-import type { Panel, PanelSource, Storyboard } from './storyboardTypes';
-
-const listActors = ({ trace }: RunView, events: readonly number[]): readonly NodeId[] => [
-  ...new Set(events.map((event) => trace.event(event).actor!)),
-];
+import type { Panel, Story, StorySource } from './storyboardTypes';
 
 /** A row fits if the node itself wins. One that reads the winner from a list tells the announcement instead. */
 function describeDecision(
-  { run, formatter: { t } }: PanelSource,
+  { run, formatter: { t } }: StorySource,
   { decisions, content }: Trail,
   which: string,
 ): TextLine {
   if (decisions.length === 0) return [];
   const asked = content.messages.filter((one) => !isAnnouncement(one));
   const hasLists = asked.some(({ face }) => face.contents !== undefined);
-  if (!hasLists && decisions.every((event) => changesLeadership(run, event)))
-    return describePanelStep(run, { events: decisions }, true);
-  const deciders = listActors(run, decisions);
+  const told = tellStep(run, createStep(run, decisions));
+  if (!hasLists && decisions.every((event) => changesLeadership(run, event))) return told.clause;
+  const deciders = told.actors;
   const nodes = formatNodes(run.world.ids, deciders);
   return toPlainLine(
     t('storyboard.decision', { type: asked.at(-1)!.type, nodes, count: deciders.length, which }),
@@ -37,13 +32,12 @@ function describeDecision(
 }
 
 /** Tells what the figure shows: an election from its start to its decision, the announcement, or both. */
-function describeTrail(source: PanelSource, trail: Trail, end: Playhead): TextLine {
-  const {
-    run,
-    formatter: { t },
-  } = source;
+function describeTrail(source: StorySource, trail: Trail, end: Playhead): TextLine {
+  const { run } = source;
+  const { t } = source.formatter;
   const { starts, result, content } = trail;
-  const actors = listActors(run, starts);
+  const told = tellStep(run, createStep(run, starts));
+  const { actors } = told;
   const { length: count } = actors;
   // Two leaders are no single winner.
   const which = readResult(run, end.event).kind === 'splitBrain' ? 'a' : 'the';
@@ -62,23 +56,22 @@ function describeTrail(source: PanelSource, trail: Trail, end: Playhead): TextLi
     toPlainLine(type === undefined ? '' : t('storyboard.announcement', { type, which })),
   ];
   return [
-    ...describePanelStep(run, { events: starts }),
+    ...told.sentence,
     ...later.flatMap((line) => (line.length > 0 ? [...toPlainLine('; '), ...line] : [])),
   ];
 }
 
-/** Plans the election to which `step` belongs, up to `end`. Returns none for other layouts, and if it has no room. */
+/** Plans the election to which `step` belongs, up to `end`. Returns null for other layouts, and if it has no room. */
 export function planTrails(
-  source: PanelSource,
-  heading: Pick<Storyboard, 'title' | 'detail'>,
+  source: StorySource,
   step: RunStep,
   end: Playhead,
-): readonly Storyboard[] {
+): Pick<Story, 'panels' | 'maxPanels'> | null {
   const { run } = source;
-  if (run.algorithm.presentation.layout !== 'ring') return [];
+  if (run.algorithm.presentation.layout !== 'ring') return null;
   const from = Math.min(...step.events.map((event) => findInitiation(run, event)));
   const trails = selectTrails(run, from, end.event);
-  if (trails.length === 0) return [];
+  if (trails.length === 0) return null;
   const panels = trails.map((trail, at): Panel => ({
     position:
       at === trails.length - 1
@@ -88,5 +81,5 @@ export function planTrails(
     caption: describeTrail(source, trail, end),
   }));
   const isWide = trails.some(({ content }) => hasLongValues(content.messages));
-  return splitIntoStoryboards(heading, panels, isWide || isLargeCluster(run) ? 1 : panels.length);
+  return { panels, maxPanels: isWide || isLargeCluster(run) ? 1 : panels.length };
 }

@@ -14,7 +14,9 @@ import { createTestSession } from '../../drawing/testing/fixtures';
 import type { StageScene } from '../../drawing/types';
 import { unwrap } from '../../lessons/testing/loadTestLesson';
 import { enableScenarioHighlights } from '../../narration/key-events/scenarioHighlight';
-import { listSteps } from '../../narration/steps/stepList';
+import { createStep, listSteps } from '../../narration/steps/stepList';
+import { tellStep } from '../../narration/steps/stepRecord';
+import { joinLine } from '../../narration/steps/textLine';
 import { runProgram } from '../../programs/testing/runProgram';
 import { loadProperties } from '../../properties/registry';
 import { findScenarioLibraryEntry } from '../../scenario/library/scenarioLibrary';
@@ -26,7 +28,6 @@ import { openHeldRun, playMoves } from '../../session/testing/playMoves';
 import { placeTexts, toParagraphs, POINTS_PER_UNIT } from '../slides/slideLayouts';
 import { buildPanelScene } from './drawPanelFigure';
 import { drawPanels } from './drawStoryboard';
-import { countElectionSends, describePanelStep, joinLine } from './stepPanels';
 import type { RunStoryboards } from './storyboardImage';
 import { planRunStoryboards, renderStoryboardSvg } from './storyboardImage';
 import type { Panel, PanelSource } from './storyboardTypes';
@@ -74,6 +75,25 @@ describe('the storyboard of a fault', () => {
     expect(captions).toMatch(/^Client n\d watches n\d; client n\d watches n\d$/m);
   });
 
+  it('says that a fault happens to the leader, but not that a request does', async () => {
+    const { source } = await plan({
+      algorithm: 'raft',
+      initial: { leader: 'n1' },
+      commands: [
+        { atMs: 100, do: 'request', node: 'n1', op: { put: ['x', '1'] } },
+        { atMs: 200, do: 'clock', node: 'n1', ppm: -500_000 },
+        { atMs: 210, do: 'crash', node: 'n2' },
+      ],
+    });
+    const { run } = source;
+    const commands = run.commands.map(({ outcome }) => createStep(run, [outcome!.event]));
+    expect(commands.map((step) => joinLine(tellStep(run, step).sentence))).toEqual([
+      expect.stringMatching(/^A client asks n1 /),
+      expect.stringMatching(/^Leader n1's clock /),
+      'n2 crashes',
+    ]);
+  });
+
   it('is titled by the outcome, and leaves out steps that only receive, except the last', async () => {
     const { source, storyboards } = await plan(DEMO);
     const { title, panels } = storyboards[0]!;
@@ -108,7 +128,7 @@ describe('the storyboard of a fault', () => {
     const { run } = source;
     const ends = storyboards.flatMap(({ panels }) => panels.map(({ position }) => position.event));
     const missing = listSteps(run).filter(
-      (step) => countElectionSends(run, step) > 0 && !ends.includes(step.until),
+      (step) => tellStep(run, step).electionSends > 0 && !ends.includes(step.until),
     );
     const said = Number(/(\d+) steps? (is|are) not shown/.exec(storyboards[0]!.detail)?.[1] ?? 0);
     expect([said, said > 0]).toEqual([missing.length, isCounted]);
@@ -140,7 +160,7 @@ describe('the storyboard of a fault', () => {
       ],
     });
     expect(
-      listSteps(source.run).map((step) => joinLine(describePanelStep(source.run, step))),
+      listSteps(source.run).map((step) => joinLine(tellStep(source.run, step).sentence)),
     ).toContain('n1 and n6 follow n7');
     const last = storyboards.at(-1)!.panels.at(-1)!;
     expect(joinLine(last.caption)).toBe('6 nodes follow n7');

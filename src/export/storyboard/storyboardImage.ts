@@ -42,6 +42,7 @@ export function planRunStoryboards(
   const range = selection && toPositions(selection);
   const run = copyRun(original);
   const chapters = listChapters(run, listStops(run).stops);
+  run.seekEvent(run.trace.length);
   const source = createPanelSource(run, stage);
   const storyboards: Storyboard[] = [];
   for (const [at, chapter] of chapters.entries()) {
@@ -49,7 +50,8 @@ export function planRunStoryboards(
     if (range && next && !isAfter(next, range.from)) continue;
     // A chapter without steps gives way to the next one.
     if (range && isAfter(chapter[0]!, range.to) && storyboards.length > 0) break;
-    if (storyboards.push(...planStoryboards(source, chapter)) > MAX_STORYBOARDS_IN_IMAGE) break;
+    if (storyboards.push(...planStoryboards(source, chapter).flat()) > MAX_STORYBOARDS_IN_IMAGE)
+      break;
   }
   const isCut = storyboards.length > MAX_STORYBOARDS_IN_IMAGE;
   const note = isCut

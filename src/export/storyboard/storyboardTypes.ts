@@ -1,9 +1,9 @@
 /** A storyboard tells a part of a run in a few panels, on a slide or in an image. */
 import type { NodeLayoutChooser } from '../../drawing/layout/nodeLayout';
-import type { Playhead, Session } from '../../session/types';
+import type { TextLine } from '../../narration/steps/textLine';
+import type { Playhead, RunView, Session } from '../../session/types';
 import type { StageExportOptions } from '../clusterViewImage';
 import type { ExportTextFormatter } from '../exportTextFormatter';
-import type { TextLine } from '../steps/wrapStyledText';
 import type { Trail } from './selectTrail';
 
 export type PanelSubject =
@@ -28,12 +28,20 @@ export interface Panel {
   readonly description?: string;
 }
 
+/** All panels of a chapter, before they are spread over storyboards. */
+export interface Story extends Pick<Storyboard, 'title' | 'detail' | 'panels'> {
+  /** A title that does not tell how the chapter ends. */
+  readonly opening: string;
+  /** The most that fit on one storyboard. */
+  readonly maxPanels: number;
+}
+
 export interface Storyboard {
   readonly title: string;
   /** A line below the title. May be empty. */
   readonly detail: string;
   readonly panels: readonly Panel[];
-  /** The number of panels on the earlier storyboards of the same chapter. */
+  /** The number of panels on the earlier storyboards whose lettering it continues. */
   readonly panelsBefore: number;
 }
 
@@ -46,6 +54,9 @@ export interface PanelSource {
   readonly formatter: ExportTextFormatter;
   readonly stage: StageExportOptions & { readonly chooseLayout: NodeLayoutChooser };
 }
+
+/** Planning cannot move the playhead. An exercise's must be at the end, whose state has the answer. */
+export type StorySource = Omit<PanelSource, 'run'> & { readonly run: RunView };
 
 export interface Size {
   readonly width: number;

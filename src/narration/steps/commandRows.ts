@@ -1,4 +1,5 @@
 /** The rows of faults, repairs and other commands. */
+import type { NodeId } from '../../engine/protocol';
 import { groupBy } from '../../lib/collections/groupBy';
 import { formatTruncatedCommaList } from '../../lib/formatNameList';
 import { getPartitionSides } from '../../lib/graphs/partitionSides';
@@ -8,6 +9,7 @@ import {
   describeCommand,
 } from '../../session/commands/describeCommand';
 import type { CommandRecord, RunView } from '../../session/types';
+import { findWorkingLeader } from '../cluster-status/workingLeader';
 import { getRunHistory } from '../runHistoryIndex';
 import { formatActors } from './formatActors';
 import { formatNodes } from './rowTemplate';
@@ -42,6 +44,7 @@ function describeAlike(
   run: RunView,
   records: readonly CommandRecord[],
   startsSentence: boolean,
+  leader: NodeId | null,
 ): string {
   const record = records[0]!;
   const { command, outcome } = record;
@@ -51,9 +54,11 @@ function describeAlike(
   const partition = isPartition ? describePartition(run, outcome.event) : undefined;
   if (partition !== undefined) return partition;
   const targets = [...new Set(records.flatMap((one) => one.outcome?.targets ?? []))];
+  const hitsLeader = 'node' in command && command.do !== 'request' && targets.join() === leader;
   const clause = describeCommandOutcome(run, record, {
     targets,
-    formatNodes: (nodes) => formatActors(run, nodes, false),
+    formatNodes: (nodes) =>
+      hitsLeader && nodes.join() === leader ? `leader ${leader}` : formatActors(run, nodes, false),
   });
   return startsSentence ? capitalizeCommand(clause) : clause;
 }
@@ -63,7 +68,9 @@ export function describeCommandRows(
   run: RunView,
   events: readonly number[],
   startsSentence: (line: number) => boolean,
+  namesLeader = false,
 ): readonly string[] {
+  const leader = namesLeader ? findWorkingLeader(run, events[0]!) : null;
   const records = events
     .filter((event) => run.trace.kind(event) === 'command')
     .flatMap((event) => findCommand(run, event) ?? []);
@@ -72,6 +79,6 @@ export function describeCommandRows(
       ? describeCommandOutcome(run, record, { targets: [''] })
       : String(record.index);
   return [...groupBy(records, getKey).values()].map((alike, at) =>
-    describeAlike(run, alike, startsSentence(at)),
+    describeAlike(run, alike, startsSentence(at), leader),
   );
 }

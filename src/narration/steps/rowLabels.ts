@@ -52,11 +52,3 @@ export function formatBandTraffic(run: RunView, band: Band): string {
   if (type) return type + formatCopies({ count, lost });
   return `${groupDigits(count)} routine messages${formatLosses(count, lost)}`;
 }
-
-/** Splits a row's subject into the names, which are bold, and the words between them. */
-export const splitSubject = (
-  subject: string,
-): readonly { readonly text: string; readonly isName: boolean }[] =>
-  subject
-    .split(/(^(?:node|server|client)s? |, | and )/i)
-    .map((text, at) => ({ text, isName: at % 2 === 0 }));

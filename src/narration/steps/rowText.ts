@@ -124,6 +124,8 @@ export interface RowOptions {
   readonly capitals?: number;
   /** A subject of more nodes is only a count. */
   readonly maxNamed?: number;
+  /** Says that a fault happens to the leader, for a picture that no longer shows the crown. */
+  readonly namesLeader?: boolean;
   /** Selects the reasons to give. By default, all are given. */
   readonly keepsReason?: (event: number, reason: string) => boolean;
 }
@@ -132,7 +134,7 @@ export interface RowOptions {
 export function describeRow(
   run: RunView,
   { events }: Pick<RunStep, 'events'>,
-  { hasReasons, capitals = Infinity, maxNamed, keepsReason }: RowOptions = {},
+  { hasReasons, capitals = Infinity, maxNamed, keepsReason, namesLeader }: RowOptions = {},
 ): readonly RowLine[] {
   const all = events
     .map((event) => ({ ...getRowClause(run, event), event }))
@@ -153,7 +155,7 @@ export function describeRow(
     return [{ subject, predicate: `restarts, and ${predicate}` }];
   }
   const omitted = clauses.length - lines.flat().length;
-  const commands = describeCommandRows(run, events, (at) => at < capitals);
+  const commands = describeCommandRows(run, events, (at) => at < capitals, namesLeader);
   const tellings = hasReasons
     ? explainLines(run, lines)
     : lines.map((line) => ({ line, template: line[0]!.template }));

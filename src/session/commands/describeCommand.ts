@@ -335,7 +335,7 @@ export function describeCommand(action: CommandAction, context: CommandContext =
 /** Starts a sentence with a command's clause. The name of a node or a message keeps its spelling. */
 export const capitalizeCommand = (clause: string): string =>
   clause.replace(
-    /^(?=(?:the|a|all|follower|nodes?|servers?|replicas?|clients?|messages|timers|disk),? )./,
+    /^(?=(?:the|a|all|leader|follower|nodes?|servers?|replicas?|clients?|messages|timers|disk),? )./,
     (letter) => letter.toUpperCase(),
   );
 

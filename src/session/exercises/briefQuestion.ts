@@ -1,6 +1,6 @@
 /** Poses an exercise to an audience, on a slide or in Present, with only the conventions that decide its answer. */
 import { findDefinition } from '../../scenario/exercise/definitions';
-import type { Session } from '../types';
+import type { RunView } from '../types';
 import { findDecidingConventions } from './decidingConventions';
 import { describeExercise } from './describeExercise';
 import type { ConventionInForce } from './exerciseAnswer';
@@ -19,7 +19,7 @@ export interface BriefQuestion {
 }
 
 export function poseBriefQuestion(
-  run: Session,
+  run: RunView,
   algorithmName: string,
   prompt: string,
 ): BriefQuestion {

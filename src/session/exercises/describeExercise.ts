@@ -28,8 +28,8 @@ import { asksAboutLog } from './logTopic';
 import { hasGivenDelays } from '../../scenario/displayUnit';
 import { getNodeCapacity } from '../getNodeCapacity';
 import { countStartupEvents } from '../../lib/countStartupEvents';
-import { readAtEvent } from '../replay/readAtEvent';
-import type { CommandRecord, RunView, Session } from '../types';
+import { viewAfter } from '../replay/viewAfter';
+import type { CommandRecord, RunView } from '../types';
 
 /** Returns the words for a node and for the leader that the algorithm's source uses. */
 export function getExerciseNouns({ scenario }: Pick<RunView, 'scenario'>): {
@@ -134,17 +134,16 @@ const describeCommits = (run: RunView): readonly string[] =>
   );
 
 /** States the term that the servers start in, if the scenario leaves it to be derived from the logs. */
-function describeCommonTerm(run: Session): readonly string[] {
+function describeCommonTerm(run: RunView): readonly string[] {
   const { logs, badge } = run.algorithm.presentation;
   if (logs?.unit !== 'term') return [];
   // In a coordination service, the logs belong to its servers and not to the candidates.
   if (logs.kind !== run.algorithm.candidates) return [];
   const given = run.scenario.initial?.terms;
-  const terms = readAtEvent(run, countStartupEvents(run), () =>
-    run.world.candidates
-      .filter((id) => given?.[id] === undefined)
-      .map((id) => badge(run.world.part(id, logs.part))?.value),
-  );
+  const { world } = viewAfter(run, countStartupEvents(run));
+  const terms = world.candidates
+    .filter((id) => given?.[id] === undefined)
+    .map((id) => badge(world.part(id, logs.part))?.value);
   if (new Set(terms).size !== 1 || !terms[0]) return [];
   return [
     given === undefined
@@ -279,7 +278,7 @@ export function describePlannedCommand(scenario: Scenario, command: Command): st
   return `${time}, ${describeCommand(command, getCommandContext(scenario))}.`;
 }
 
-function describeExecutedCommand(run: Session, record: CommandRecord): readonly string[] {
+function describeExecutedCommand(run: RunView, record: CommandRecord): readonly string[] {
   if (isInitialTimeout(record) && hasInitiators(run)) return [];
   const isObeyed = record.outcome?.targets.every((id) => startsElection(run, id, record.us));
   const clause = describeCommandOutcome(run, record, getCommandContext(run.scenario, isObeyed));
@@ -350,7 +349,7 @@ export interface ExerciseTextOptions {
 
 /** Returns the paragraphs that set the exercise: the system, what happens, and any other settings. */
 export function describeExercise(
-  run: Session,
+  run: RunView,
   algorithmName: string,
   {
     hasFigure = false,

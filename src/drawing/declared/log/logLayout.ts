@@ -144,7 +144,7 @@ export const logLayout: DeclaredLayout = (run, view) => {
   const isDue =
     view.expectsWrite ||
     ((!view.chooseLayout || countExpectedEntries(run) > 0) && hasLogCards(run));
-  const content = isDue && !view.isBare && !view.omitsLogs ? readLogContent(run) : null;
+  const content = isDue && !view.isBare && !view.isPanel ? readLogContent(run) : null;
   if (content === null) return null;
   const { width, height, expectsWrite } = view;
   const inputs = [run.scenario, run.revision, run.commands.length, width, height, expectsWrite];

@@ -18,6 +18,8 @@ import { LaneMarks } from './storeLanes';
 import type { Slot } from './storeSlots';
 import { foldSlots, listSlots } from './storeSlots';
 
+const MIN_PANEL_WIDTH_FOR_RULE = 800;
+
 /** A smaller view has no room for the rows. */
 const MIN_SIZE = { width: 310, height: 240 };
 
@@ -58,13 +60,15 @@ function drawPaperAndLines(
     ruleBox === null &&
     rule[0] &&
     titleWidth + estimateTextWidth(rule[0], MIN_FONT_PX) <= textBox.w;
+  // Each small panel of a storyboard would repeat the rule.
+  const omitsRule = view.isPanel && view.width < MIN_PANEL_WIDTH_FOR_RULE;
   const panel = isRuleOnPaper ? { ...store, details: rule.slice(0, 1) } : store;
   return {
     panels: [buildPanelMark(panel, { box: paper, textBox }, words)],
     figures: {
       lines: [...servers.lines, ...lanes.lines, ...lanes.arrows],
       tags: [...servers.tags, ...lanes.tags],
-      texts: [...(ruleBox ? buildRuleTexts(rule, ruleBox) : []), ...servers.texts],
+      texts: [...(ruleBox && !omitsRule ? buildRuleTexts(rule, ruleBox) : []), ...servers.texts],
     },
     links: [...servers.links, ...lanes.links],
     partitionBorder: [...servers.tears, ...lanes.tears],
@@ -119,6 +123,7 @@ export function storeLayout(run: RunView, view: StageViewOptions): LayoutFrame |
     width,
     height,
     isBare,
+    view.isPanel,
     chooseLayout,
     selected,
     gathered,

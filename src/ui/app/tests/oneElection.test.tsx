@@ -105,7 +105,7 @@ async function checkDemo(document: object): Promise<readonly string[]> {
     const slide = buildStopSlide({ source, hasDiagram: false }, outcome);
     const body = slide.body.flatMap(({ segments }) => segments.map(({ text }) => text));
     const chapter = listChapters(run, stops).find((one) => one.includes(outcome))!;
-    const boards = planStoryboards(source, chapter).slice(0, 1);
+    const boards = planStoryboards(source, chapter).flat().slice(0, 1);
     // The CLI leaves out a title that its reason repeats.
     const line = lines[at]!.replace(/^(?=There is no)/, `${title}. `);
     const count = readCount(row);

@@ -3,8 +3,8 @@ import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { COMMANDS } from '../../../engine/commands/commandTable';
-import { formatStepTime } from '../../../narration/steps/rowLabels';
 import type { RunStep } from '../../../narration/steps/stepList';
+import { tellStep } from '../../../narration/steps/stepRecord';
 import { formatCommandEvent } from '../../../session/commands/describeCommand';
 import type { CommandRecord } from '../../../session/types';
 import { Button } from '../../components/Button';
@@ -30,7 +30,7 @@ export function EditFaultButton({ step, top }: EditFaultButtonProps): ReactNode 
   const app = useApp();
   const record = findEditableCommand(app, step);
   if (record === undefined) return null;
-  const time = formatStepTime(app.session, step);
+  const { time } = tellStep(app.session, step);
   const what = formatCommandEvent(app.session, record.index);
   const label = t('faultEditor.edit', { what, time });
   return (

@@ -4,22 +4,18 @@ import type { ReactNode } from 'react';
 import { memo } from 'react';
 import { useTranslation } from 'react-i18next';
 import type { SentGroup } from '../../../drawing/steps/stepMessages';
-import {
-  formatBandTraffic,
-  formatStepTime,
-  formatWait,
-  splitSubject,
-} from '../../../narration/steps/rowLabels';
-import { describeRow } from '../../../narration/steps/rowText';
+import { formatBandTraffic, formatWait } from '../../../narration/steps/rowLabels';
 import type { RunStep } from '../../../narration/steps/stepList';
+import { tellStep } from '../../../narration/steps/stepRecord';
 import type { Band } from '../../../narration/steps/stepRows';
+import type { TextLine } from '../../../narration/steps/textLine';
 import type { RunView } from '../../../session/types';
 import { TextWithNames } from '../glossary/TextWithNames';
 import { SentName } from './SentName';
 
-const emphasizeNames = (subject: string): ReactNode =>
-  splitSubject(subject).map(({ text, isName }, at) =>
-    isName ? (
+const emphasizeNames = (subject: TextLine): ReactNode =>
+  subject.map(({ text, isBold }, at) =>
+    isBold ? (
       <b key={at} translate="no">
         {text}
       </b>
@@ -41,12 +37,13 @@ const identify = ({ revision, step, sent }: StepContentProps): string =>
 export const StepContent = memo(
   function StepContent({ run, step, sent }: StepContentProps): ReactNode {
     const { t } = useTranslation();
+    const { lines, time } = tellStep(run, step);
     return (
       <>
         <p className="steps__text">
-          {describeRow(run, step).map(({ subject, predicate }, at) => (
+          {lines.map(({ subject, predicate }, at) => (
             <span key={at} className="steps__line">
-              {subject !== '' && <>{emphasizeNames(subject)} </>}
+              {subject.length > 0 && <>{emphasizeNames(subject)} </>}
               <TextWithNames text={predicate} />{' '}
             </span>
           ))}
@@ -59,7 +56,7 @@ export const StepContent = memo(
             </small>
           )}
         </p>
-        <time translate="no">{formatStepTime(run, step)}</time>
+        <time translate="no">{time}</time>
       </>
     );
   },

@@ -4,10 +4,9 @@ import type { ReactNode } from 'react';
 import { useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
+import { tellStep } from '../../../narration/steps/stepRecord';
 import { findLastFault, isStep } from '../../../narration/steps/stepRows';
 import type { StepRow } from '../../../narration/steps/stepRows';
-import { formatStepTime } from '../../../narration/steps/rowLabels';
-import { describeRow, formatRow } from '../../../narration/steps/rowText';
 import { findStepAt } from '../../../narration/steps/stepList';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
@@ -43,8 +42,8 @@ function PinnedFault({ row }: { readonly row: StepRow | undefined }): ReactNode 
   return (
     step && (
       <p className="steps__pinned" aria-hidden>
-        <b>{formatRow(describeRow(session, step))}</b>
-        <time translate="no">{formatStepTime(session, step)}</time>
+        <b>{tellStep(session, step).text}</b>
+        <time translate="no">{tellStep(session, step).time}</time>
       </p>
     )
   );

@@ -1,7 +1,7 @@
 /** Applies the filter of the Steps tab to steps and messages. */
-import type { Algorithm, NodeId, SentMessageRecord } from '../../../engine/protocol';
-import { describeRow, formatRow } from '../../../narration/steps/rowText';
+import type { Algorithm, SentMessageRecord } from '../../../engine/protocol';
 import type { RunStep } from '../../../narration/steps/stepList';
+import { tellStep } from '../../../narration/steps/stepRecord';
 import type { RunView } from '../../../session/types';
 import type { StepFilter } from '../../state/stores/stepsStore';
 
@@ -24,21 +24,6 @@ export function listMessageTypes({ kinds }: Algorithm): readonly string[] {
   return [...new Set(types)];
 }
 
-function listNodes({ trace, commands }: RunView, { events }: RunStep): readonly NodeId[] {
-  return events.flatMap((event) => {
-    const { actor, command } = trace.event(event);
-    return actor ?? commands[command ?? -1]?.outcome?.targets ?? [];
-  });
-}
-
-function listTypes({ trace }: RunView, { events }: RunStep): readonly string[] {
-  return events.flatMap((event) => {
-    const { message, sends } = trace.event(event);
-    const sent = Array.from({ length: sends[1] - sends[0] }, (_, at) => sends[0] + at);
-    return [...(message === null ? [] : [message]), ...sent].map((index) => trace.typeOf(index));
-  });
-}
-
 /** Returns null if the filter lets everything pass. The matcher holds for one revision of the run. */
 export function createStepMatcher(
   run: RunView,
@@ -47,17 +32,13 @@ export function createStepMatcher(
   const words = search.toLowerCase().split(/\s+/).filter(Boolean);
   if (words.length === 0 && node === null && type === null) return null;
   const test = (step: RunStep): boolean => {
-    if (node !== null && !listNodes(run, step).includes(node)) return false;
-    if (type !== null && !listTypes(run, step).includes(type)) return false;
+    const told = tellStep(run, step);
+    const types = told.messages.map((one) => one.type);
+    if (node !== null && !told.actors.includes(node)) return false;
+    if (type !== null && !types.includes(type)) return false;
     if (words.length === 0) return true;
     // A row counts its nodes if they are many, but the search still finds them by name.
-    const text = [
-      formatRow(describeRow(run, step)),
-      ...listNodes(run, step),
-      ...listTypes(run, step),
-    ]
-      .join(' ')
-      .toLowerCase();
+    const text = [told.text, ...told.actors, ...types].join(' ').toLowerCase();
     return words.every((word) => text.includes(word));
   };
   const known = new Map<string, boolean>();

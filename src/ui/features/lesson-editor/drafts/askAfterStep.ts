@@ -11,7 +11,7 @@ import { omitCommands } from '../../../../lessons/omitCommands';
 import { endBeforeCommand, locateTime } from '../../../../lessons/sceneBoundaries';
 import { isAfter } from '../../../../measure/positions';
 import { dependsOnScene, isNarratedStep } from '../../../../lessons/sceneSteps';
-import { describeRow, formatRow } from '../../../../narration/steps/rowText';
+import { tellStep } from '../../../../narration/steps/stepRecord';
 import type { CommandRecord, Playhead, Session } from '../../../../session/types';
 import type { DraftSceneChange } from './draftEdits';
 import { editDraftScene, findChain, removeSceneExercise } from './draftEdits';
@@ -66,7 +66,7 @@ function listCommandsAfter(run: Session, { event, us }: Playhead): readonly Comm
 
 function describeFault(run: Session, fault: CommandRecord): readonly string[] {
   const event = findCommandEvent(run, fault);
-  return event === null ? [] : [formatRow(describeRow(run, findWholeStep(run, event)))];
+  return event === null ? [] : [tellStep(run, findWholeStep(run, event)).text];
 }
 
 /** `position` must have been computed. */

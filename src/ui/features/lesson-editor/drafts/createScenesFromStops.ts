@@ -17,7 +17,7 @@ import { formatPhrase } from '../../../../narration/phraseFormat';
 import { getRoundEndUs, getRoundNumber } from '../../../../narration/rounds/rounds';
 import { getRoundCaption } from '../../../../narration/rounds/roundSummary';
 import { isToldInRounds } from '../../../../narration/steps/chapters';
-import { describeRow, formatRow } from '../../../../narration/steps/rowText';
+import { tellStep } from '../../../../narration/steps/stepRecord';
 import { MAX_DESCRIPTION_CODE_POINTS, MAX_LABEL_CODE_POINTS } from '../../../../scenario/limits';
 import { truncateWithEllipsis } from '../../../../scenario/validation/validationProblems';
 import {
@@ -61,7 +61,7 @@ function describeStep(run: RunView, { step, caption }: Stop): SceneTexts {
     ? getRoundCaption(run, say, true, MAX_NARROW_CAPTION_CHARS)
     : null;
   return {
-    title: toTitle(formatRow(describeRow(run, step!))),
+    title: toTitle(tellStep(run, step!).text),
     caption: round ?? formatCaptionText(run, caption!, say, MAX_PRESENTED_STEP_CHARS),
   };
 }
