@@ -1,13 +1,12 @@
 /** Attaches a comment to a step. Pass the result to `Session.annotate`. */
-import type { Command, EventCondition } from '../engine/protocol';
+import type { EventCondition } from '../engine/protocol';
 import { countStartupEvents } from '../lib/countStartupEvents';
+import { tellStep } from '../narration/steps/stepRecord';
 import { MAX_SENTENCE_CODE_POINTS } from '../scenario/limits';
 import { hasRandomTarget } from '../scenario/commandKey';
-import type { ScenarioComment } from '../scenario/types';
 import { listCommands } from '../session/commands/editCommands';
 import { findHighlightEvent } from '../session/goals/findHighlightEvent';
 import type { CommandRecord, RunAnnotations, RunView, Session } from '../session/types';
-import { describeRow, formatRow } from '../narration/steps/rowText';
 import type { RunStep } from '../narration/steps/stepList';
 import {
   copyRun,
@@ -18,6 +17,7 @@ import {
   listMatchingNodes,
   MAX_COMMENT_EVENTS,
 } from './placeComments';
+import type { StepAnchor } from './placeComments';
 
 /**
  * Returns the command's ID, or an unused one. `#index` keeps its random choices; if that is taken,
@@ -67,19 +67,18 @@ function countTo(run: Session, step: RunStep, from: number): EventCondition | nu
 }
 
 interface Anchor {
-  readonly anchor: Omit<ScenarioComment, 'say'>;
-  /** The command to which the anchor refers has an ID here. */
-  readonly commands: readonly Command[];
+  readonly anchor: StepAnchor;
+  /** The command from which it counts, unless that is the start. */
+  readonly base?: CommandRecord | undefined;
 }
 
 /** Returns null if no condition finds the event's step again. */
-function createAnchor(original: RunView, event: number): Anchor | null {
+export function createAnchor(original: RunView, event: number): Anchor | null {
   const run = copyRun(original);
-  const commands = listCommands(original);
   if (event >= MAX_COMMENT_EVENTS.run) return null;
   run.seekEvent(event + 1);
   run.computeTo(0, MAX_COMMENT_EVENTS.run);
-  if (event < countStartupEvents(run)) return { anchor: {}, commands };
+  if (event < countStartupEvents(run)) return { anchor: {} };
   const step = findWholeStep(run, event);
   const earlier = run.commands
     .filter((one) => one.outcome !== null && findCommandId(run, one) !== null)
@@ -90,16 +89,11 @@ function createAnchor(original: RunView, event: number): Anchor | null {
   const base = own ?? earlier.findLast((one) => one.event < step.first);
   const condition = own ? {} : countTo(run, step, base?.event ?? 0);
   if (condition === null) return null;
-  const was = [...formatRow(describeRow(run, step)).replaceAll(/\p{C}/gu, ' ')]
+  const was = [...tellStep(run, step).text.replaceAll(/\p{C}/gu, ' ')]
     .slice(0, MAX_SENTENCE_CODE_POINTS)
     .join('');
   const leaders = listLeadersAfter(run, step.until);
-  const rest = { ...condition, atMs: step.us / 1000, was, leaders };
-  if (base === undefined) return { anchor: rest, commands };
-  const { index, command } = base.record;
-  const id = findCommandId(run, base.record)!;
-  const named = commands.with(index, command.id === id ? command : { ...command, id });
-  return { anchor: { after: id, ...rest }, commands: named };
+  return { anchor: { ...condition, atMs: step.us / 1000, was, leaders }, base: base?.record };
 }
 
 /**
@@ -116,10 +110,19 @@ export function anchorComment(
   const found = createAnchor(run, event);
   if (found === null) return null;
   const { comments = [] } = run.scenario;
-  const comment = { ...found.anchor, ...(title && { title }), say };
+  const { anchor, base } = found;
+  const id = base && findCommandId(run, base)!;
+  const comment = {
+    ...(id !== undefined && { after: id }),
+    ...anchor,
+    ...(title && { title }),
+    say,
+  };
   return {
     comments: comments.toSpliced(index ?? comments.length, 1, comment),
-    commands: found.commands,
+    commands: listCommands(run).map((one, at) =>
+      at === base?.index && one.id !== id ? { ...one, id: id! } : one,
+    ),
   };
 }
 

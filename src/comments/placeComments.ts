@@ -113,13 +113,19 @@ function placeAt(run: Session, event: number | null, state: Place['state']): Pla
   return { state, first: 0, until, us: 0 };
 }
 
-function findPlace(run: Session, comment: Omit<ScenarioComment, 'say' | 'leaders'>): Place {
-  const { after, atMs, was, when, ...filter } = comment;
+/** Identifies a step, counting from the command before it. */
+export type StepAnchor = Omit<ScenarioComment, 'say' | 'title' | 'after'>;
+
+/** `own` is the command from which the anchor counts: undefined for the start, and null if it is gone. */
+function findPlace(
+  run: Session,
+  { atMs, was, when, ...filter }: Omit<StepAnchor, 'leaders'>,
+  own: CommandRecord | null | undefined,
+): Place {
   const commands = run.commands.toSorted((a, b) => a.us - b.us);
   const formerUs = atMs === undefined ? Infinity : msToUs(atMs);
-  const own = commands.find(({ command }) => after !== undefined && command.id === after);
   const ownEvent = own ? findCommandEvent(run, own) : null;
-  const isLost = after !== undefined && ownEvent === null;
+  const isLost = own !== undefined && ownEvent === null;
   const base = isLost
     ? commands.findLast(
         (one) => one.us < (own?.us ?? formerUs) && findCommandEvent(run, one) !== null,
@@ -162,13 +168,22 @@ function findPlace(run: Session, comment: Omit<ScenarioComment, 'say' | 'leaders
 }
 
 /** The same step can have another picture: a heartbeat looks alike with one leader or two. */
-function placeComment(run: Session, comment: ScenarioComment): Place {
-  const { say: _say, title: _title, leaders, ...anchor } = comment;
-  const place = findPlace(run, anchor);
+export function placeAnchor(
+  run: Session,
+  { leaders, ...anchor }: StepAnchor,
+  own: CommandRecord | null | undefined,
+): Place {
+  const place = findPlace(run, anchor, own);
   if (place.state !== 'found' || leaders === undefined) return place;
   const now = listLeadersAfter(run, place.until);
   const isSame = now.length === leaders.length && now.every((id) => leaders.includes(id));
   return isSame ? place : { ...place, state: 'changed' };
+}
+
+function placeComment(run: Session, comment: ScenarioComment): Place {
+  const { say: _say, title: _title, after, ...anchor } = comment;
+  const own = run.commands.find(({ command }) => command.id === after) ?? null;
+  return placeAnchor(run, anchor, after === undefined ? undefined : own);
 }
 
 interface Placing {

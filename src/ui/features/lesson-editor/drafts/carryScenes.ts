@@ -2,7 +2,6 @@
  * Moves the starts and ends of scenes to an edited version of their run. A boundary is found again as a
  * comment is: by its step, counted from the fault before it.
  */
-import type { Command } from '../../../../engine/protocol';
 import type { SceneBoundary } from '../../../../lessons';
 import { evaluateAnswerOptions } from '../../../../lessons';
 import { CONDITION_SEARCH_LIMIT_MS } from '../../../../lessons/limits';
@@ -14,15 +13,13 @@ import {
 } from '../../../../lessons/sceneBoundaries';
 import { isAfter } from '../../../../measure/positions';
 import { dependsOnScene } from '../../../../lessons/sceneSteps';
-import { anchorComment } from '../../../../comments/anchorComment';
+import { createAnchor } from '../../../../comments/anchorComment';
 import { simulateStops } from '../../../../comments/listStops';
-import { findWholeStep, getPlacedComments } from '../../../../comments/placeComments';
+import { findWholeStep, placeAnchor } from '../../../../comments/placeComments';
 import { RUN_START } from '../../../../measure/statusHistory';
 import { listOutcomes } from '../../../../narration/outcomes/findOutcomes';
 import { findStepAt } from '../../../../narration/steps/stepList';
 import { msToUs } from '../../../../scenario/buildRunSpec';
-import { withFixedKey } from '../../../../scenario/commandKey';
-import { createSession } from '../../../../session/createSession';
 import { createGoalWatcher } from '../../../../session/goals/goalEvaluation';
 import type { Goal } from '../../../../scenario/types';
 import type { CommandRecord, Playhead, Session } from '../../../../session/types';
@@ -101,20 +98,12 @@ function findLimit(edit: Edit, position: Playhead): PlacedBoundary | null {
 
 /** Finds the step of `event` in the edited run. */
 function findStep({ before, after, successors }: Edit, event: number): Place {
-  const { comments = [], commands = [] } = anchorComment(before, event, '') ?? {};
-  const [anchor] = comments;
-  if (anchor === undefined) return { position: RUN_START, stop: 'missing' };
-  const own =
-    before.commands[commands.findIndex(({ id }) => id !== undefined && id === anchor.after)];
+  const found = createAnchor(before, event);
+  if (found === null) return { position: RUN_START, stop: 'missing' };
+  const { anchor, base: own } = found;
   const successor = own && successors.get(own.index);
-  const named: readonly Command[] = after.commands.map(({ command, index }) =>
-    index === successor?.index ? withFixedKey(command, index) : command,
-  );
-  const comment = { ...anchor, ...(own && { after: named[successor?.index ?? -1]?.id ?? '' }) };
-  const scenario = { ...after.scenario, commands: named, comments: [comment] };
-  const { state, until } = getPlacedComments(createSession(scenario, after.algorithm))[0]!;
-  after.seekEvent(until);
-  const position = after.playhead;
+  const { state, until } = placeAnchor(after, anchor, own && (successor ?? null));
+  const position = until === 0 ? RUN_START : { event: until, us: after.trace.timeUs(until - 1) };
   if (state !== 'found') return { position, stop: state };
   if (successor === undefined || anchor.when !== undefined) return { position };
   const { effect } = after.commands[successor.index]!.outcome ?? {};
