@@ -290,7 +290,7 @@ test(
   },
 );
 
-test('the What if? dialog opens the lesson on its switches', FULL, async ({ page }) => {
+test('the What if? panel opens the lesson on its switches', FULL, async ({ page }) => {
   const lesson = new LessonPage(await openRun(page));
   await lesson.openFromWhatIfDialog();
   await lesson.goToScene('Vote once per term');

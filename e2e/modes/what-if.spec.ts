@@ -37,6 +37,8 @@ test(
     await conclave.openPanel('Checks');
     await expect(whatIf.firstCheck).toContainText('R1');
     await expect(conclave.details).toContainText('This comes from the bug that is switched on.');
+    // The run rests at its outcome, which is no step.
+    await conclave.chooseFromMenu('Previous event');
     await (await new StepCard(conclave).open()).allRules.click();
     await expect(whatIf.removedLines.first()).toContainText('count the first reply');
     await expect(whatIf.addedLines.first()).toContainText('even from the same voter');

@@ -5,6 +5,7 @@ import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { getSettleUs } from '../../../session/settleTime';
 import { openRunInBranch, returnFromBranch } from '../../state/actions/branchActions';
 import type { App } from '../../state/context/appContext';
+import { pageStore } from '../../state/stores/globalUiStore';
 import type { Sweep } from './endingsStore';
 import { choices, findChoice } from './endingsStore';
 
@@ -43,7 +44,10 @@ export function chooseEnding(app: App, sweep: Sweep, ending: Ending): void {
 export function restoreOriginal(app: App): void {
   const { session, controls, stores } = app;
   const choice = findChoice(session);
-  if (choice === undefined || (choice.hasBranched && returnFromBranch(app))) return;
+  if (choice === undefined) return;
+  // Leaving a branch closes What if?, which may hold the list.
+  const { dialog } = pageStore.getState();
+  if (choice.hasBranched && returnFromBranch(app)) return pageStore.setState({ dialog });
   const { whole, position } = choice.sweep;
   if (stores.branch.getState() === null) controls.amend(whole.commands ?? [], whole.untilMs);
   else openRunInBranch(app, { scenario: whole, algorithm: session.algorithm }, position);

@@ -31,7 +31,7 @@ export const PALETTE_SEARCH_KEYWORDS: { readonly [id: string]: string } = {
   backup: 'backup restore',
   scorm: 'LMS upload gradebook',
   quiz: 'Moodle Canvas QTI LMS',
-  whatIf: 'mutant remove rule mistake',
+  whatIf: 'mutant bug remove break rule mistake',
   batch: 'runs parameter sweep percentiles statistics chart plot complexity',
   setup: 'settings setup options configuration workload',
   exercise: 'textbook example homework exam question problem solve answer custom order logs zxid',

@@ -79,6 +79,9 @@ export function WhatIfPanel({ onFindCounterexample }: Props): ReactNode {
       if (now.place?.number !== before.place?.number) close();
     });
   }, [app, isOffered]);
+  // So does the scene to which a branch returns.
+  const { shown } = app.router;
+  useEffect(() => shown.subscribe((id) => id !== 'branch' && close()), [shown]);
   if (!isOffered) return null;
   const count = faults?.length ?? 0;
   const named = faults?.slice(0, MAX_NAMED_FAULTS).map(({ text }) => text) ?? [];

@@ -61,7 +61,7 @@ function SearchForm(props: { readonly app: App; readonly target: SearchTarget })
   const [faults, setFaults] = useState<readonly SearchFault[]>(SEARCH_FAULTS);
   const isRunning = status.is === 'running';
   const button = useRef<HTMLButtonElement>(null);
-  // The "What if?" dialog starts a search and takes its focused button with it.
+  // The "What if?" panel starts a search and takes its focused button with it.
   useEffect(() => {
     if (isRunning) button.current?.focus();
   }, [isRunning]);

@@ -33,7 +33,7 @@ export type SearchStatus =
 
 interface SearchState {
   readonly status: SearchStatus;
-  /** A bug chosen in the "What if?" dialog. The open run gets it only if the search succeeds. */
+  /** A bug chosen in the "What if?" panel. The open run gets it only if the search succeeds. */
   readonly bug: BugDescription | null;
 }
 
