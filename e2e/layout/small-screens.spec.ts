@@ -377,7 +377,7 @@ test.describe('at 720p', () => {
       await expect(one.getByRole('button').last()).toBeInViewport({ ratio: 0.95 });
       expect((await getOverflow(dialog)).x).toBe(0);
     }
-    await expectInViewWhileScrolling(conclave, 'Replay from the fault');
+    await expectInViewWhileScrolling(conclave, 'Replay');
     await conclave.closeDialog();
 
     await open('New exercise with', 'Node IDs');
