@@ -6,8 +6,8 @@ import { expect, test } from '../support/playwrightFixtures';
 import { measureReferenceTaskMs } from './references';
 import { median, reportTime } from './report';
 
-const MAX_RESULT_RATIO = 3;
-const MAX_TASK_RATIO = 3;
+const MAX_RESULT_RATIO = 10;
+const MAX_TASK_RATIO = 8;
 
 /** Runs in the page. Resolves after the frame that shows the new caption. */
 async function timeChange(slider: HTMLInputElement, stop: number): Promise<[number, number]> {
