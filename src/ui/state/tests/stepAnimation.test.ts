@@ -4,7 +4,7 @@ import { createSession } from '../../../session/createSession';
 import { DEFAULT_SCENARIO } from '../persistence/defaultScenario';
 import { loadScenarioCode } from '../persistence/openRuns';
 import { playOnFakeClock } from '../testing/playOnFakeClock';
-import { createSteadyMovement } from './stepAnimation';
+import { createSteadyMovement } from '../player/stepAnimation';
 
 it('plays a step at the speed that the guide sets', async () => {
   const algorithm = await loadScenarioCode(DEFAULT_SCENARIO);
