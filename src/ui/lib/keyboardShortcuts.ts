@@ -97,15 +97,12 @@ const ACTIVATABLE_SELECTOR =
 /** True if the focused element should handle this key press instead of the page. */
 export function shouldIgnoreShortcut(press: KeyPress): boolean {
   if (press.defaultPrevented || press.isComposing) return true;
-  if (press.key === 'Escape')
-    return press.isFocusWithin('[role=dialog], [role=alertdialog], dialog');
+  const isInDialog = press.isFocusWithin('[role=dialog], [role=alertdialog], dialog');
+  if (press.key === 'Escape') return isInDialog;
   // Such a panel has no text field, and its sliders leave Page Up and Page Down to a remote.
   if (press.isFocusWithin('[data-shares-keys] input')) return /^(Arrow|Home|End)/.test(press.key);
-  if (
-    press.isFocusWithin('[role=dialog]:not([data-shares-keys]), [role=alertdialog], dialog') ||
-    press.isFocusWithin(INPUT_SELECTOR)
-  )
-    return true;
+  if (isInDialog && !press.isFocusWithin('[data-shares-keys]')) return true;
+  if (press.isFocusWithin(INPUT_SELECTOR)) return true;
   if (press.key === ' ' || press.key === 'Enter') return press.isFocusWithin(ACTIVATABLE_SELECTOR);
   // Steps scrolls only up and down, and its rows follow the playhead.
   if (/^Arrow(Left|Right)/.test(press.key) && press.isFocusWithin('[data-steps]'))
