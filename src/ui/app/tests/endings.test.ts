@@ -1,6 +1,6 @@
 /** Tests choosing an ending with the rest of the app: Undo, links, branches, lessons and saved demos. */
 import { expect, it } from 'vitest';
-import { findEndings } from '../../features/endings/search/findEndings';
+import { findEndings } from '../../features/endings/findEndings';
 import { narrationTexts } from '../../../narration/narrationTexts';
 import { findElection } from '../../../narration/outcomes/findElection';
 import type { Scenario } from '../../../scenario/types';

@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import type { PlacedRow, StepDiagramLayout } from '../../../drawing/steps/diagramTypes';
 import type { Point } from '../../../drawing/types';
 import { groupBy } from '../../../lib/collections/groupBy';
-import type { Ending } from './search/findEndings';
+import type { Ending } from './findEndings';
 import { Arrow } from '../../../render/steps/StepDiagram';
 import { useApp } from '../../state/context/appContext';
 import type { Sweep } from './endingsStore';

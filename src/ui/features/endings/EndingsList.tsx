@@ -5,7 +5,7 @@ import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { endingsTexts } from '../../../i18n/en/endings';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
-import { MAX_RUNS, getHarm } from './search/findEndings';
+import { MAX_RUNS, getHarm } from './findEndings';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
 import { TextWithNames } from '../glossary/TextWithNames';

@@ -1,6 +1,6 @@
 /** Shows an ending in place of the one before it, or goes back to the original run. */
-import type { Ending } from './search/findEndings';
-import { addFault } from './search/trials';
+import type { Ending } from './findEndings';
+import { addFault } from './trials';
 import { getRunEndUs } from '../../../scenario/editing/commandTimeShift';
 import { getSettleUs } from '../../../session/settleTime';
 import { openRunInBranch, returnFromBranch } from '../../state/actions/branchActions';

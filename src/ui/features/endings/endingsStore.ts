@@ -1,7 +1,7 @@
 /** Remembers which ending a run shows, and what Steps shows of the list. */
 import { createStore } from 'zustand/vanilla';
 import type { Command } from '../../../engine/protocol';
-import type { Ending, Endings } from './search/findEndings';
+import type { Ending, Endings } from './findEndings';
 import type { Scenario } from '../../../scenario/types';
 import type { Playhead, Session } from '../../../session/types';
 import type { App } from '../../state/context/appContext';

@@ -1,6 +1,6 @@
 /** Finds the endings of the shown run's election, in slices of time. */
 import { useCallback, useEffect } from 'react';
-import { findEndings } from './search/findEndings';
+import { findEndings } from './findEndings';
 import { findElection } from '../../../narration/outcomes/findElection';
 import { finishInTimeSlices } from '../../lib/timeSlicing';
 import { useAsyncValue } from '../../lib/useAsyncValue';

@@ -1,22 +1,22 @@
 /** Finds the election to vary, lists the faults that can matter in it, and runs it with one of them. */
-import type { Algorithm, Command, Micros, NodeId } from '../../../../engine/protocol';
-import { findBelievedLeader, isUpAfter } from '../../../../measure/beliefs';
-import { readResult } from '../../../../measure/electionResult';
-import type { MeasuredElection } from '../../../../measure/elections';
-import { measureRun } from '../../../../measure/measureAtPlayhead';
-import type { RunRange, StatusChange } from '../../../../measure/statusHistory';
-import { countChanges } from '../../../../measure/statusHistory';
-import { omitKeys } from '../../../../scenario/editing/scenarioKeys';
-import type { Scenario } from '../../../../scenario/types';
-import { branchRun } from '../../../../session/commands/branchRun';
-import { createManualCommand } from '../../../../session/commands/commandLog';
-import { sortCommands } from '../../../../session/commands/editCommands';
-import { createSession } from '../../../../session/createSession';
-import { getSettleUs } from '../../../../session/settleTime';
-import type { Playhead, RunView, Session } from '../../../../session/types';
-import { computeOutcome } from '../../../../narration/outcomes/computeOutcome';
-import { findElection } from '../../../../narration/outcomes/findElection';
-import { findOutcomeOver } from '../../../../narration/outcomes/findOutcomes';
+import type { Algorithm, Command, Micros, NodeId } from '../../../engine/protocol';
+import { findBelievedLeader, isUpAfter } from '../../../measure/beliefs';
+import { readResult } from '../../../measure/electionResult';
+import type { MeasuredElection } from '../../../measure/elections';
+import { measureRun } from '../../../measure/measureAtPlayhead';
+import type { RunRange, StatusChange } from '../../../measure/statusHistory';
+import { countChanges } from '../../../measure/statusHistory';
+import { omitKeys } from '../../../scenario/editing/scenarioKeys';
+import type { Scenario } from '../../../scenario/types';
+import { branchRun } from '../../../session/commands/branchRun';
+import { createManualCommand } from '../../../session/commands/commandLog';
+import { sortCommands } from '../../../session/commands/editCommands';
+import { createSession } from '../../../session/createSession';
+import { getSettleUs } from '../../../session/settleTime';
+import type { Playhead, RunView, Session } from '../../../session/types';
+import { computeOutcome } from '../../../narration/outcomes/computeOutcome';
+import { findElection } from '../../../narration/outcomes/findElection';
+import { findOutcomeOver } from '../../../narration/outcomes/findOutcomes';
 
 /** How a run ends. Its cost counts from the start of the original election. */
 export interface Trial extends MeasuredElection {

@@ -1,13 +1,13 @@
 /** Checks the endings against runs that are opened from their links, as a user would. */
 import { describe, expect, it } from 'vitest';
-import type { Command } from '../../../../engine/protocol';
-import { RandomStream } from '../../../../lib/seededRandomStream';
-import { getStatusAfter } from '../../../../measure/statusHistory';
-import { createSession } from '../../../../session/createSession';
-import { openScenarioDocument } from '../../../../session/testing/runScenarioDocument';
-import type { Playhead, RunView, Session } from '../../../../session/types';
-import { findElection } from '../../../../narration/outcomes/findElection';
-import { listOutcomes } from '../../../../narration/outcomes/findOutcomes';
+import type { Command } from '../../../engine/protocol';
+import { RandomStream } from '../../../lib/seededRandomStream';
+import { getStatusAfter } from '../../../measure/statusHistory';
+import { createSession } from '../../../session/createSession';
+import { openScenarioDocument } from '../../../session/testing/runScenarioDocument';
+import type { Playhead, RunView, Session } from '../../../session/types';
+import { findElection } from '../../../narration/outcomes/findElection';
+import { listOutcomes } from '../../../narration/outcomes/findOutcomes';
 import type { Endings } from './findEndings';
 import { MAX_ENDINGS, MAX_RUNS, findEndings } from './findEndings';
 import { addFault, listLosses } from './trials';

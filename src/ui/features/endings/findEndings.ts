@@ -1,13 +1,13 @@
 /** Runs an election with each further fault, groups the runs that end alike, and ranks them by their harm. */
-import type { Algorithm, NodeId } from '../../../../engine/protocol';
-import { groupBy } from '../../../../lib/collections/groupBy';
-import { formatNode } from '../../../../lib/nodeNames';
-import type { Scenario } from '../../../../scenario/types';
-import type { Playhead, RunView } from '../../../../session/types';
-import { formatCaptionMessageName } from '../../../../narration/captions/captionMessageName';
-import { getRunHistory } from '../../../../narration/runHistoryIndex';
-import { omitShortReason } from '../../../../narration/steps/rowTemplate';
-import { describeRow } from '../../../../narration/steps/rowText';
+import type { Algorithm, NodeId } from '../../../engine/protocol';
+import { groupBy } from '../../../lib/collections/groupBy';
+import { formatNode } from '../../../lib/nodeNames';
+import type { Scenario } from '../../../scenario/types';
+import type { Playhead, RunView } from '../../../session/types';
+import { formatCaptionMessageName } from '../../../narration/captions/captionMessageName';
+import { getRunHistory } from '../../../narration/runHistoryIndex';
+import { omitShortReason } from '../../../narration/steps/rowTemplate';
+import { describeRow } from '../../../narration/steps/rowText';
 import type { Fault, Trial } from './trials';
 import {
   addFault,
