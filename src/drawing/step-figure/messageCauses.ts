@@ -1,6 +1,7 @@
 /** Finds the messages that led to an event. It reads nothing after that event. */
 import { isReplyShape } from '../../narration/rounds/roundSummary';
 import { createEventCache } from '../../narration/steps/eventCache';
+import { listEventSends } from '../../narration/steps/traffic';
 import type { RunView } from '../../session/types';
 import { findSendingHandler, getSentMessageAppearance } from '../messages/messageAppearance';
 import type { StepMessage } from '../steps/stepMessages';
@@ -16,10 +17,8 @@ export function readMessage(run: RunView, sent: number): StepMessage {
   return { face: getSentMessageAppearance(run, sent).face, ...run.trace.sent(sent) };
 }
 
-export function listSent(run: RunView, event: number): readonly StepMessage[] {
-  const [from, to] = run.trace.event(event).sends;
-  return Array.from({ length: to - from }, (_, at) => readMessage(run, from + at));
-}
+export const listSent = (run: RunView, event: number): readonly StepMessage[] =>
+  listEventSends(run, event).map(({ index }) => readMessage(run, index));
 
 /** A routine message has no shape that says so. It is a reply if it answers a request of its receiver. */
 export function isReplyMessage(

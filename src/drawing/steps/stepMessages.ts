@@ -4,6 +4,7 @@ import { groupBy } from '../../lib/collections/groupBy';
 import { formatMessageName, isRejection } from '../../narration/formatMessageName';
 import { isReplyShape } from '../../narration/rounds/roundSummary';
 import type { RunStep } from '../../narration/steps/stepList';
+import { listEventMessages } from '../../narration/steps/traffic';
 import type { RunView } from '../../session/types';
 import { getSentMessageAppearance } from '../messages/messageAppearance';
 
@@ -30,20 +31,14 @@ export interface SentGroup {
 export function listStepMessages(run: RunView, events: readonly number[]): readonly StepMessage[] {
   const { trace } = run;
   const received = new Set(events.map((event) => trace.messageOf(event)));
-  const indexes = new Set(received);
-  for (const event of events) {
-    const [from, to] = trace.event(event).sends;
-    for (let sent = from; sent < to; sent++) indexes.add(sent);
-  }
-  indexes.delete(-1);
+  const all = events.flatMap((event) => listEventMessages(run, event));
   // A routine request also causes the event that receives its reply.
   const relays = new Set(
     [...received].flatMap((sent) => (sent < 0 ? [] : trace.sent(sent).sentBy)),
   );
-  return [...indexes]
-    .sort((a, b) => a - b)
-    .flatMap((sent) => {
-      const record = trace.sent(sent);
+  return [...new Map(all.map((one) => [one.index, one]))]
+    .sort(([a], [b]) => a - b)
+    .flatMap(([sent, record]) => {
       const { face, routine } = getSentMessageAppearance(run, sent);
       const isDrawn =
         !routine ||

@@ -5,6 +5,7 @@
 import type { Attempt, NodeId } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import type { SelfDeclaredLeader } from '../runHistoryIndex';
+import { listEventSends } from '../steps/traffic';
 
 /**
  * Tracks which nodes could have learned that a node claims to be the leader. If the algorithm has
@@ -83,14 +84,9 @@ class ClaimPropagation {
   }
 
   private recordSends(event: number): void {
-    const { trace } = this.run;
-    if (event < this.claim.since) return;
-    const { actor, sends } = trace.event(event);
-    if (actor !== this.claim.node) return;
-    for (let index = sends[0]; index < sends[1]; index++) {
-      const { to } = trace.sent(index);
+    if (event < this.claim.since || this.run.trace.event(event).actor !== this.claim.node) return;
+    for (const { to } of listEventSends(this.run, event))
       if (!this.firstSends.has(to)) this.firstSends.set(to, event);
-    }
   }
 
   private markInformed(node: NodeId, event: number): void {

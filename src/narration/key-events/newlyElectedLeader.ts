@@ -8,6 +8,7 @@ import { findReachableNodes } from '../../lib/graphs/graphSearch';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import type { RunHistory, SelfDeclaredLeader } from '../runHistoryIndex';
+import { listEventSends } from '../steps/traffic';
 
 /** After this many messages, an exchange is no longer the announcement of a win. */
 export const MAX_ANNOUNCEMENT_STEPS = 1000;
@@ -24,13 +25,11 @@ export function hasBeenLeaderInTerm(
 }
 
 /** True if a message that `event` sent, or one sent in response to it, is in flight after `events` events. */
-function isNewsInFlight({ trace }: RunView, event: number, events: number): boolean {
+function isNewsInFlight(run: RunView, event: number, events: number): boolean {
   const senders = [event];
   let isInFlight = false;
   for (const sender of senders) {
-    const [first, end] = trace.event(sender).sends;
-    for (let index = first; index < end; index++) {
-      const { endedBy } = trace.sent(index);
+    for (const { endedBy } of listEventSends(run, sender)) {
       if (endedBy < 0 || endedBy >= events) isInFlight = true;
       else if (senders.push(endedBy) > MAX_ANNOUNCEMENT_STEPS) return false;
     }

@@ -178,7 +178,7 @@ function appendNews(run: RunView, chapter: number, from: number, end: number, ne
     const isRepeat = repeatsRoutine(run, event, news.at(-1)?.event ?? start);
     // The picture is incomplete until every node has started.
     const mayBeStep = here.length > 0 || !(isRepeat || trace.kind(event) === 'start');
-    const step = mayBeStep ? tellStep(run, event, told, everTold, news) : null;
+    const step = mayBeStep ? findStepNews(run, event, told, everTold, news) : null;
     const other = here.length > 0 ? null : tellReturn(run, event);
     const own = step ?? other ?? tellLateArrival(run, event, delayed);
     const tellings = listTellings(run, here, own, told);
@@ -334,7 +334,7 @@ function isStop(
 }
 
 /** No step's sentence is told twice. */
-function tellStep(
+function findStepNews(
   run: RunView,
   event: number,
   told: readonly string[],

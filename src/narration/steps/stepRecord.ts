@@ -8,6 +8,29 @@ import type { RunStep } from './stepList';
 import { changesLeadership } from './stepList';
 import type { TextLine } from './textLine';
 import { toPlainLine, toSubjectLine } from './textLine';
+import { listEventMessages, listEventSends } from './traffic';
+
+/** Words need a replay, so each field is worked out only when it is read. */
+export interface StepRecord {
+  /** "+140 ms", "at 500 ms" or "Round 2". */
+  readonly time: string;
+  /** The nodes that handle its events, and those that its commands happen to. */
+  readonly actors: readonly NodeId[];
+  /** The messages that it handles or sends. */
+  readonly messages: readonly SentMessageRecord[];
+  /** The number of election messages that it sends. */
+  readonly electionSends: number;
+  readonly hasAction: boolean;
+  readonly changesLeader: boolean;
+  /** Its row in Steps, with a line for each thing done. */
+  readonly lines: readonly { readonly subject: TextLine; readonly predicate: string }[];
+  /** The row as one line of text. */
+  readonly text: string;
+  /** The row as the caption of a picture that stands alone. */
+  readonly sentence: TextLine;
+  /** The same, to continue another sentence. */
+  readonly clause: TextLine;
+}
 
 /** False for a node that only starts up, for a branch's start of failure detection, and for a forced timeout, which its timer's event tells. */
 function isActing(run: RunView, event: number): boolean {
@@ -17,14 +40,9 @@ function isActing(run: RunView, event: number): boolean {
   return command?.do !== 'detect' && !(command?.do === 'timeout' && outcome?.effect === 'done');
 }
 
-function listSends({ trace }: RunView, event: number): readonly SentMessageRecord[] {
-  const [from, to] = trace.event(event).sends;
-  return Array.from({ length: to - from }, (_, at) => trace.sent(from + at));
-}
-
 const listElectionSends = (run: RunView, events: readonly number[]) =>
   events
-    .flatMap((event) => listSends(run, event))
+    .flatMap((event) => listEventSends(run, event))
     .filter(({ index }) => run.trace.isElectionMessage(index));
 
 /** A program has no rules that say what a node sends, so its row names only what the node gets. */
@@ -56,51 +74,39 @@ function writeSentence(run: RunView, all: readonly number[], capitals: number): 
     .filter(({ text }) => text !== '');
 }
 
-/** Words need a replay, so each field is worked out only when it is read. */
-export const tellStep = (run: RunView, step: RunStep) => ({
-  /** "+140 ms", "at 500 ms" or "Round 2". */
-  get time(): string {
+export const tellStep = (run: RunView, step: RunStep): StepRecord => ({
+  get time() {
     return formatStepTime(run, step);
   },
-  /** The nodes that handle its events, and those that its commands happen to. */
-  get actors(): readonly NodeId[] {
+  get actors() {
     const records = step.events.map((event) => run.trace.event(event));
     const nodes = records.flatMap(
       ({ actor, command }) => actor ?? run.commands[command ?? -1]?.outcome?.targets ?? [],
     );
     return [...new Set(nodes)];
   },
-  /** The messages that it handles or sends. */
-  get messages(): readonly SentMessageRecord[] {
-    return step.events.flatMap((event) => {
-      const handled = run.trace.messageOf(event);
-      return [...(handled < 0 ? [] : [run.trace.sent(handled)]), ...listSends(run, event)];
-    });
+  get messages() {
+    return step.events.flatMap((event) => listEventMessages(run, event));
   },
-  /** The number of election messages that it sends. */
-  get electionSends(): number {
+  get electionSends() {
     return listElectionSends(run, step.events).length;
   },
-  get hasAction(): boolean {
+  get hasAction() {
     return step.events.some((event) => isActing(run, event));
   },
-  get changesLeader(): boolean {
+  get changesLeader() {
     return step.events.some((event) => changesLeadership(run, event));
   },
-  /** Its row in Steps, with a line for each thing done. */
-  get lines(): readonly { readonly subject: TextLine; readonly predicate: string }[] {
+  get lines() {
     return describeRow(run, step).map((one) => ({ ...one, subject: toSubjectLine(one.subject) }));
   },
-  /** The row as one line of text. */
-  get text(): string {
+  get text() {
     return formatRow(describeRow(run, step));
   },
-  /** The row as the caption of a picture that stands alone. */
-  get sentence(): TextLine {
+  get sentence() {
     return writeSentence(run, step.events, 1);
   },
-  /** The same, to continue another sentence. */
-  get clause(): TextLine {
+  get clause() {
     return writeSentence(run, step.events, 0);
   },
 });

@@ -1,16 +1,26 @@
-/** Compares events by their timers and messages, which needs no replay. */
+/** Lists the messages of events, and compares events by their timers and messages. It needs no replay. */
+import type { SentMessageRecord } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import { createEventCache } from './eventCache';
 
 /** The size of the sample of routine events that later events are compared with. */
 const SAMPLED_EVENTS_PER_NODE = 50;
 
+export function listEventSends({ trace }: RunView, event: number): readonly SentMessageRecord[] {
+  const [from, to] = trace.event(event).sends;
+  return Array.from({ length: to - from }, (_, at) => trace.sent(from + at));
+}
+
+/** Lists the message that an event handles, if any, and then those that it sends. */
+export function listEventMessages(run: RunView, event: number): readonly SentMessageRecord[] {
+  const handled = run.trace.messageOf(event);
+  return [...(handled < 0 ? [] : [run.trace.sent(handled)]), ...listEventSends(run, event)];
+}
+
 /** Names what an event received and sent. */
-export function describeTraffic({ trace }: RunView, event: number): string {
-  const { message, timer, sends } = trace.event(event);
-  const sent = Array.from({ length: sends[1] - sends[0] }, (_, at) => sends[0] + at);
-  const messages = [...(message === null ? [] : [message]), ...sent].map((one) => trace.sent(one));
-  return [timer?.name, ...messages.map(({ type, from, to }) => `${type} ${from} ${to}`)].join();
+export function describeTraffic(run: RunView, event: number): string {
+  const names = listEventMessages(run, event).map(({ type, from, to }) => `${type} ${from} ${to}`);
+  return [run.trace.event(event).timer?.name, ...names].join();
 }
 
 const getSampleSize = ({ world }: RunView): number => SAMPLED_EVENTS_PER_NODE * world.ids.length;

@@ -5,6 +5,7 @@ import { getActor, listMessageChain } from './causalPast';
 import { listLogChanges } from './logChangeSteps';
 import { isNotableEvent } from '../key-events/notableEvents';
 import { getRunHistory } from '../runHistoryIndex';
+import { listEventSends } from '../steps/traffic';
 
 type BeliefFact = Extract<Fact, { fact: 'belief' }>;
 
@@ -39,13 +40,11 @@ function listUnansweredRequest(run: RunView, past: readonly number[], event: num
   if (name === undefined) return [];
   const request = listEarlierSteps(run, past, event).findLast((one) => {
     // A timer that only extends itself still belongs to the earlier request.
-    const [first, end] = trace.event(one).sends;
-    if (trace.kind(one) === 'timer' && first === end) return false;
+    if (trace.kind(one) === 'timer' && listEventSends(run, one).length === 0) return false;
     return run.step(one).effects.some((effect) => effect.do === 'setTimer' && effect.name === name);
   });
   if (request === undefined || !isNotableEvent(run, request)) return [];
-  const [first, end] = trace.event(request).sends;
-  const drops = Array.from({ length: end - first }, (_, offset) => trace.sent(first + offset))
+  const drops = listEventSends(run, request)
     .filter(({ fate, endedBy }) => fate !== 'delivered' && endedBy >= 0 && endedBy < event)
     .map(({ endedBy }) => endedBy);
   return [request, ...drops.slice(-1)];
