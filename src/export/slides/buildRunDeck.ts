@@ -14,6 +14,7 @@ import type { Playhead, RunView } from '../../session/types';
 import type { StageExportOptions } from '../clusterViewImage';
 import { createPanelSource } from '../storyboard/panelLayout';
 import { listChapters, planStoryboards } from '../storyboard/planStoryboards';
+import type { Storyboard } from '../storyboard/storyboardTypes';
 import type { DeckOptions } from './deckBuilding';
 import { EVENTS_PER_SLICE, createTitleSlide, mapInTimeSlices } from './deckBuilding';
 import { planExerciseSlides } from './exerciseSlides';
@@ -60,7 +61,7 @@ function describeSetup({ scenario, world: { candidates } }: RunView): string {
       });
 }
 
-/** A comment may ask what happens next, so it precedes the panels from its step on. */
+/** A comment may ask what happens next, so its slide takes the place of its step's panel. */
 function planChapterSlides(
   context: RunSlideContext,
   chapter: readonly ListedStop[],
@@ -68,19 +69,17 @@ function planChapterSlides(
   const commented = chapter.filter(
     ({ comments, kinds }) => comments.length > 0 && !kinds.includes('start'),
   );
-  const parts = planStoryboards(
-    context.source,
-    chapter,
-    commented.map(({ event }) => event),
-  );
-  const [first] = parts.flat();
-  return [...commented, null].flatMap((stop, at) => [
-    ...(parts[at] ?? []).map((board) => ({
-      build: () => buildStoryboardSlide(context, board),
-      ...(board === first && { from: chapter[0]! }),
-    })),
-    ...(stop ? [{ build: () => buildStopSlide(context, stop) }] : []),
-  ]);
+  const parts = planStoryboards(context.source, chapter, commented);
+  const boards = parts.flat();
+  const mark = (board?: Storyboard) => board && board === boards[0] && { from: chapter[0]! };
+  return [...commented, null].flatMap((stop, at) => {
+    const [before = [], [own] = []] = parts.slice(2 * at);
+    const build = () => buildStopSlide(context, stop!, own, own === boards.at(-1));
+    return [
+      ...before.map((one) => ({ build: () => buildStoryboardSlide(context, one), ...mark(one) })),
+      ...(stop ? [{ build, ...mark(own) }] : []),
+    ];
+  });
 }
 
 export async function buildRunDeck(

@@ -102,14 +102,27 @@ it.each(CASES)(
   },
 );
 
-it('tells the demo’s winner only after the question, and each outcome after its comment', async () => {
+it('tells the demo’s winner only after the question, and each commented step once', async () => {
   const slides = await readDeck(unwrap(await loadScenarioText(demo)));
   const find = (pattern: RegExp): number =>
     slides.findIndex(({ title, text }) => pattern.test(`${title} ${text}`));
   expect(find(/Who will win/)).toBeGreaterThan(0);
   expect(find(/Who will win/)).toBeLessThan(find(/42 heard/));
-  expect(find(/Node 42 leads/)).toBe(find(/42 heard/) + 1);
+  expect(find(/Node 42 leads/)).toBe(find(/42 heard/));
+  expect(slides[find(/42 heard/)]!.text).toMatch(/219 ms without a working leader, 7 election/);
+  const shown = slides.flatMap(({ events }) => events);
+  expect(shown).toEqual([...new Set(shown)]);
   expect(find(/Split brain/)).toBe(find(/Now there are two leaders/) + 1);
+});
+
+it('does not answer a question about a fault on the question’s slide', async () => {
+  const { scenario, algorithm } = unwrap(await loadScenarioText(demo));
+  const comments = [{ after: 'heal', say: 'Is one leader left?' }];
+  const slides = await readDeck({ scenario: { ...scenario, comments }, algorithm });
+  expect(slides.slice(-2)).toMatchObject([
+    { title: 'The network heals', text: 'Is one leader left?' },
+    { title: expect.stringContaining('Split brain') },
+  ]);
 });
 
 it('plans storyboards and answers without moving the playhead', async () => {

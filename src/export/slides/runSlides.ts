@@ -74,23 +74,33 @@ function describeStop(
   return { title: `${tellStep(run, step).time}: ${row}`, text: summary };
 }
 
-export function buildStopSlide({ source, hasDiagram }: RunSlideContext, stop: Stop): DeckSlide {
+/** `own` has the panel that the slide stands for. If that is a chapter's last, the slide also tells the outcome. */
+export function buildStopSlide(
+  { source, hasDiagram }: RunSlideContext,
+  stop: Stop,
+  own?: Storyboard,
+  isLast = false,
+): DeckSlide {
   const { run, formatter } = source;
   const isStart = stop.kinds.includes('start');
   const subject = chooseSubject(run, isStart ? null : stop.step);
   const position = isStart ? { event: stop.event, us: stop.us } : getPanelPosition(run, stop);
   seekSessionToPosition(run, position);
   const { title, text } = describeStop(source, stop, isStart);
-  const panel = { position, subject, caption: [], description: text || title };
+  const ending = isLast ? own : undefined;
+  const heading = stop.title ?? ending?.title ?? title;
+  const told = own?.panels.find(({ caption }) => !heading.includes(joinLine(caption)));
+  const panel = told ?? { position, subject, caption: [], description: text || title };
   const { above, besideDiagram, diagram } = PICTURE_FRAMES;
   const steps =
     hasDiagram &&
     !isStart &&
     drawLatestSteps(run, formatter, diagram, { kept: listShownComments(run) });
-  const texts = { title: stop.title ?? title, body: toParagraphs(stop.say ?? text) };
+  const outcome = [stop.title && ending?.title, ending?.detail].filter(Boolean).join(' · ');
+  const body = toParagraphs(`${stop.say ?? text}\n${outcome}`);
   const slide = buildSlide(
     source,
-    { ...texts, layout: 'Picture above text', footer: markTruth(source) },
+    { title: heading, body, layout: 'Picture above text', footer: markTruth(source) },
     { panels: [panel], panelsBefore: 0 },
     steps ? besideDiagram : above,
   );

@@ -202,21 +202,18 @@ export function listChapters(
 export const markTruth = ({ run, stage: { seenBy }, formatter }: StorySource): string =>
   canSeeAs(run, seenBy) ? formatter.t('storyboard.truth', { node: formatNodeNames(seenBy) }) : '';
 
-/**
- * Returns the storyboards before each of the event counts `cuts`, and then the rest. A chapter
- * without steps, such as a start with a given leader, has none.
- */
+/** Returns the storyboards of each part of `cutStory`. A chapter without steps, such as a start with a given leader, has none. */
 export function planStoryboards(
   source: StorySource,
   chapter: readonly ListedStop[],
-  cuts: readonly number[] = [],
+  cuts: readonly ListedStop[] = [],
 ): readonly (readonly Storyboard[])[] {
   const { run } = source;
   const plan = hasOwnSteps(run) ? planFigure : isToldInRounds(run) ? planRounds : planChapter;
   // A storyboard is often used without the rest of its deck.
   const name = run.scenario.program ? '' : formatAlgorithmName(run.scenario, run.algorithm);
   const story = plan(source, chapter);
-  return (story ? cutStory(story, cuts) : []).map((part) =>
+  return (story ? cutStory(run, story, cuts) : []).map((part) =>
     splitIntoStoryboards({
       ...part,
       detail: [name, part.detail, markTruth(source)].filter(Boolean).join(' · '),

@@ -1,21 +1,32 @@
 /** Cuts a chapter's panels at its comments, and spreads each part evenly over as few storyboards as possible. */
+import type { Stop } from '../../comments/stopTypes';
 import { joinLine } from '../../narration/steps/textLine';
 import type { RunView } from '../../session/types';
 import { hasCards } from './drawPanelFigure';
 import { isLargeCluster } from './panelLayout';
+import { getPanelPosition, isLettered } from './stepPanels';
 import type { Story, Storyboard } from './storyboardTypes';
 
 export const getMaxPanels = (run: RunView): number =>
   isLargeCluster(run) ? 2 : hasCards(run) ? 4 : 6;
 
-/** A step's panel follows the cut at that step. Only the part with the last panel tells the outcome. */
-export function cutStory(story: Story, cuts: readonly number[]): readonly Story[] {
+/** Returns the parts around the stops, and between them each stop's own panel, if it has one. Only the part with the last panel tells the outcome. */
+export function cutStory(run: RunView, story: Story, stops: readonly Stop[]): readonly Story[] {
   const { panels, opening } = story;
-  const ends = [...cuts, Infinity].map((cut) => {
-    const end = panels.findIndex(({ position }) => position.event >= cut);
-    return end < 0 ? panels.length : end;
-  });
-  return ends.map((end, at) => {
+  const ends: number[] = [];
+  for (const stop of stops) {
+    const before = panels.findLastIndex(({ position }) => position.event < stop.event);
+    const at = Math.max(before + 1, ends.at(-1) ?? 0);
+    const panel = panels[at];
+    const isOwn =
+      panel?.position.event === getPanelPosition(run, stop).event &&
+      ['step', 'logs'].includes(panel.subject.of) &&
+      !isLettered(panel);
+    // A comment on a fault may ask for the outcome, which then needs a later slide.
+    const isAnswer = stop.kinds.includes('fault') && at === panels.length - 1;
+    ends.push(at, isOwn && !isAnswer ? at + 1 : at);
+  }
+  return [...ends, panels.length].map((end, at) => {
     const own = panels.slice(ends[at - 1] ?? 0, end);
     if (end === panels.length) return { ...story, panels: own };
     const isTitle = own.length === 1 && joinLine(own[0]!.caption) === opening;

@@ -182,10 +182,10 @@ describe('the slides of a run', () => {
     expect(slides.map(({ title, body }) => [title, ...body])).toEqual([
       [expect.stringMatching(/start/), 'Node 99 leads.'],
       ['Leader 99 crashes', 'Bully'],
-      ['Bullied', say],
       [
-        expect.stringMatching(/^Leader 99 crashes\. Node 42 leads/),
-        expect.stringContaining('election messages'),
+        'Bullied',
+        say,
+        expect.stringMatching(/^Leader 99 crashes\. Node 42 leads.*election messages/),
       ],
       [expect.stringMatching(/^Partition/), 'Who leads next?'],
       ['Split brain: nodes 12 and 42 both lead', expect.stringContaining('cannot reach')],
