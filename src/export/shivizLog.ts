@@ -3,6 +3,7 @@
  * regular expression that parses the log, and a run delimiter, which is left empty.
  */
 import { describeEvent } from '../narration/captions/stepCaptions';
+import { listEventSends } from '../narration/steps/traffic';
 import type { CommandRecord, RunView } from '../session/types';
 import type { EventIndexRange } from './mermaidSequenceDiagram';
 import type { ExportTextFormatter } from './exportTextFormatter';
@@ -63,14 +64,11 @@ export function formatShivizLog(
   };
 
   for (let event = from; event < to; event++) {
-    const { actor, command, sends } = trace.event(event);
+    const { actor, command } = trace.event(event);
     const record = command === null ? undefined : commands[command];
     const hosts = actor !== null ? [actor] : record === undefined ? [] : getCommandTargets(record);
     for (const host of hosts.length === 0 ? [network] : hosts) logEvent(event, host);
-    for (let sent = sends[0]; sent < sends[1]; sent++) {
-      const { name, from: sender } = trace.sent(sent);
-      sentClocks.set(name, clocks.get(sender));
-    }
+    for (const sent of listEventSends(run, event)) sentClocks.set(sent.name, clocks.get(sent.from));
   }
   return lines;
 }

@@ -33,9 +33,7 @@ export function listStepMessages(run: RunView, events: readonly number[]): reado
   const received = new Set(events.map((event) => trace.messageOf(event)));
   const all = events.flatMap((event) => listEventMessages(run, event));
   // A routine request also causes the event that receives its reply.
-  const relays = new Set(
-    [...received].flatMap((sent) => (sent < 0 ? [] : trace.sent(sent).sentBy)),
-  );
+  const relays = new Set(all.filter((one) => received.has(one.index)).map((one) => one.sentBy));
   return [...new Map(all.map((one) => [one.index, one]))]
     .sort(([a], [b]) => a - b)
     .flatMap(([sent, record]) => {

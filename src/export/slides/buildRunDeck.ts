@@ -70,11 +70,11 @@ function planChapterSlides(
     ({ comments, kinds }) => comments.length > 0 && !kinds.includes('start'),
   );
   const parts = planStoryboards(context.source, chapter, commented);
-  const boards = parts.flat();
-  const mark = (board?: Storyboard) => board && board === boards[0] && { from: chapter[0]! };
+  const [first, last] = [parts.flat()[0], parts.flat().at(-1)];
+  const mark = (board?: Storyboard) => board && board === first && { from: chapter[0]! };
   return [...commented, null].flatMap((stop, at) => {
     const [before = [], [own] = []] = parts.slice(2 * at);
-    const build = () => buildStopSlide(context, stop!, own, own === boards.at(-1));
+    const build = () => buildStopSlide(context, stop!, own, own === last ? own : undefined);
     return [
       ...before.map((one) => ({ build: () => buildStoryboardSlide(context, one), ...mark(one) })),
       ...(stop ? [{ build, ...mark(own) }] : []),

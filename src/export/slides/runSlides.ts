@@ -13,12 +13,14 @@ import { joinLine, toPlainLine } from '../../narration/steps/textLine';
 import { seekSessionToPosition } from '../../session/seekSessionToPosition';
 import type { Playhead } from '../../session/types';
 import { drawLatestSteps } from '../steps/stepsImage';
+import { drawPanels } from '../storyboard/drawStoryboard';
+import type { Board } from '../storyboard/panelGrid';
 import { markTruth } from '../storyboard/planStoryboards';
 import { chooseSubject, getPanelPosition } from '../storyboard/stepPanels';
 import type { PanelSource, Storyboard } from '../storyboard/storyboardTypes';
 import { PICTURE_FRAMES, toParagraphs } from './slideLayouts';
 import { createSlideLink } from './slideLinks';
-import { drawStoryboardPictures, toPicture } from './slidePictures';
+import { toPicture } from './slidePictures';
 import type { DeckSlide, Frame } from './slideTypes';
 
 export interface RunSlideContext {
@@ -29,14 +31,14 @@ export interface RunSlideContext {
 /** The number of characters that can be read at a glance. */
 const MAX_CAPTION_LENGTH = 176;
 
-/** The link opens the first panel, from which the lecturer can play the rest. */
+/** Each panel is a picture that a lecturer can move. The link opens the first, from which the rest can be played. */
 function buildSlide(
   source: PanelSource,
   texts: Pick<DeckSlide, 'layout' | 'title' | 'body'> & Partial<DeckSlide>,
-  board: Pick<Storyboard, 'panels' | 'panelsBefore'>,
+  board: Board,
   area?: Frame,
 ): DeckSlide {
-  const pictures = drawStoryboardPictures(source, board, area);
+  const pictures = drawPanels(source, board, area).map((one) => toPicture(one.drawing, one.frame));
   const { subject, position, source: { run } = source } = board.panels[0]!;
   const start = subject.of === 'trail' ? subject.trail.starts[0]! : null;
   const from = start === null ? position : { event: start + 1, us: run.trace.timeUs(start) };
@@ -74,12 +76,12 @@ function describeStop(
   return { title: `${tellStep(run, step).time}: ${row}`, text: summary };
 }
 
-/** `own` has the panel that the slide stands for. If that is a chapter's last, the slide also tells the outcome. */
+/** `own` has the panel that the slide stands for. If that is a chapter's last, `ending` has the outcome to tell. */
 export function buildStopSlide(
   { source, hasDiagram }: RunSlideContext,
   stop: Stop,
   own?: Storyboard,
-  isLast = false,
+  ending?: Storyboard,
 ): DeckSlide {
   const { run, formatter } = source;
   const isStart = stop.kinds.includes('start');
@@ -87,7 +89,6 @@ export function buildStopSlide(
   const position = isStart ? { event: stop.event, us: stop.us } : getPanelPosition(run, stop);
   seekSessionToPosition(run, position);
   const { title, text } = describeStop(source, stop, isStart);
-  const ending = isLast ? own : undefined;
   const heading = stop.title ?? ending?.title ?? title;
   const told = own?.panels.find(({ caption }) => !heading.includes(joinLine(caption)));
   const panel = told ?? { position, subject, caption: [], description: text || title };

@@ -9,8 +9,6 @@ import type { ComparisonSlide } from '../comparisonImage';
 import { drawClusterComparisonImage } from '../comparisonImage';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { SLIDE_SIZE_PX, SLIDE_VIEWBOX_SIZE } from '../renderRunSvg';
-import { drawPanels } from '../storyboard/drawStoryboard';
-import type { PanelSource, Storyboard } from '../storyboard/storyboardTypes';
 import { drawLatestSteps } from '../steps/stepsImage';
 import type { SvgDrawing } from '../svgDocument';
 import { renderSvgDocument } from '../svgDocument';
@@ -67,14 +65,6 @@ export function drawStepPictures(
     ? [drawClusterPicture(pictured, above, alt)]
     : [drawClusterPicture(pictured, besideDiagram, alt), toPicture(steps, diagram)];
 }
-
-/** Each panel is a picture of its own, so that a lecturer can move it. */
-export const drawStoryboardPictures = (
-  source: PanelSource,
-  board: Pick<Storyboard, 'panels' | 'panelsBefore'>,
-  area?: Frame,
-): readonly SlidePicture[] =>
-  drawPanels(source, board, area).map(({ drawing, frame }) => toPicture(drawing, frame));
 
 export function drawComparisonPicture(comparison: Omit<ComparisonSlide, 'title'>): SlidePicture {
   const frame = PICTURE_FRAMES.above;

@@ -138,13 +138,8 @@ export function buildPanelScene(
   if (content === null)
     return { ...still, messages: still.messages.filter(({ form }) => form === 'pill') };
   const current = hasRounds(run) ? omitEarlierRounds(run, content) : content;
-  return addStepFigure(
-    run,
-    view,
-    still,
-    getTargetNodeLayout(run, view, cache),
-    isSmall ? omitDetails(run, current) : current,
-  );
+  const shown = isSmall ? omitDetails(run, current) : current;
+  return addStepFigure(run, view, still, getTargetNodeLayout(run, view, cache), shown);
 }
 
 function drawCluster(source: PanelSource, subject: PanelSubject, size: Size): PanelFigure {

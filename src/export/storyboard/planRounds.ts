@@ -39,19 +39,15 @@ function thinOut<T>(all: readonly T[], most: number): readonly T[] {
 /** Returns the stops up to the election's last round, or all if the question is also about the log. */
 function listAskedRounds(run: RunView, stops: readonly Stop[]): readonly Stop[] {
   const { trace } = run;
-  const isElecting = (event: number): boolean =>
-    trace.kind(event) === 'command' ||
-    (trace.messageOf(event) >= 0 && trace.isElectionMessage(trace.messageOf(event)));
+  const isElecting = (step: RunStep): boolean =>
+    step.events.some((event) => trace.kind(event) === 'command') ||
+    tellStep(run, step).changesLeader ||
+    tellStep(run, step).messages.some(({ index }) => trace.isElectionMessage(index));
   const rounds = stops.filter(
     ({ step, event }) =>
       step !== null && (event > getStartEvent(run) || tellStep(run, step).electionSends > 0),
   );
-  const last = rounds.findLastIndex(
-    ({ step }) =>
-      step!.events.some(isElecting) ||
-      tellStep(run, step!).changesLeader ||
-      tellStep(run, step!).electionSends > 0,
-  );
+  const last = rounds.findLastIndex(({ step }) => isElecting(step!));
   return last < 0 || asksAboutLog(run) ? rounds : rounds.slice(0, last + 1);
 }
 

@@ -16,8 +16,9 @@ import { loadScenarioFile } from '../../../scenario/loadScenario';
 import { loadScenarioLibrary } from '../../../scenario/library/scenarioLibrary';
 import { createSession } from '../../../session/createSession';
 import { createExportTextFormatter } from '../../exportTextFormatter';
+import { drawPanels } from '../../storyboard/drawStoryboard';
 import { planRunStoryboards } from '../../storyboard/storyboardImage';
-import { drawStepPictures, drawStoryboardPictures } from '../slidePictures';
+import { drawStepPictures, toPicture } from '../slidePictures';
 import type { SlidePicture } from '../slideTypes';
 import { readSvgShapes } from './readSvgShapes';
 import { writeGroup } from './writeShapes';
@@ -85,6 +86,6 @@ it.each(await loadScenarioLibrary())('converts the figures of $id completely', a
   for (const picture of drawStepPictures(pictured, '', true, {})) expectCompleteFigure(picture);
   if (!WITH_STORYBOARD.has(entry.id)) return;
   const { source, storyboards } = planRunStoryboards(run, stage, { fromUs: us, toUs: us });
-  for (const picture of drawStoryboardPictures(source, storyboards[0]!))
-    expectCompleteFigure(picture);
+  for (const { drawing, frame } of drawPanels(source, storyboards[0]!))
+    expectCompleteFigure(toPicture(drawing, frame));
 });
