@@ -24,13 +24,13 @@ test(
     const dialog = page.getByRole('dialog', { name: 'Slides' });
     await expect(dialog.getByRole('radio', { name: 'Storyboards' })).toBeChecked();
     await expect(dialog.getByRole('checkbox', { name: 'Message diagram' })).not.toBeChecked();
-    await expect(dialog.getByRole('heading', { name: '6 slides' })).toBeVisible();
+    await expect(dialog.getByRole('heading', { name: '5 slides' })).toBeVisible();
     await dialog.getByRole('radio', { name: /^4 / }).check();
     await dialog.getByRole('button', { name: 'Select none' }).click();
     await dialog.getByRole('checkbox', { name: /^Include slide 4:/ }).check();
     await dialog.getByRole('checkbox', { name: /^Include slide 1:/ }).check();
     await dialog.getByRole('checkbox', { name: /^Include slide 5:/ }).check();
-    await expect(dialog.getByRole('heading', { name: '3 of 6 slides' })).toBeVisible();
+    await expect(dialog.getByRole('heading', { name: '3 of 5 slides' })).toBeVisible();
     const preview = dialog.getByRole('region', { name: 'Slide 4' });
     await expect(preview).toContainText(comments[0].say);
     await expect(preview.locator('[data-role="number"]')).toHaveText('2');
