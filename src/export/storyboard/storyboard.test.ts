@@ -83,6 +83,7 @@ describe('the storyboard of a fault', () => {
         { atMs: 100, do: 'request', node: 'n1', op: { put: ['x', '1'] } },
         { atMs: 200, do: 'clock', node: 'n1', ppm: -500_000 },
         { atMs: 210, do: 'crash', node: 'n2' },
+        { atMs: 220, do: 'act', node: 'n1', action: 'transfer' },
       ],
     });
     const { run } = source;
@@ -91,6 +92,7 @@ describe('the storyboard of a fault', () => {
       expect.stringMatching(/^A client asks n1 /),
       expect.stringMatching(/^Leader n1's clock /),
       'n2 crashes',
+      expect.stringMatching(/^n1 receives /),
     ]);
   });
 

@@ -54,7 +54,8 @@ function describeAlike(
   const partition = isPartition ? describePartition(run, outcome.event) : undefined;
   if (partition !== undefined) return partition;
   const targets = [...new Set(records.flatMap((one) => one.outcome?.targets ?? []))];
-  const hitsLeader = 'node' in command && command.do !== 'request' && targets.join() === leader;
+  const isFault = command.do !== 'request' && command.do !== 'act';
+  const hitsLeader = isFault && 'node' in command && targets.join() === leader;
   const clause = describeCommandOutcome(run, record, {
     targets,
     formatNodes: (nodes) =>
