@@ -18,12 +18,14 @@ import { setPresenting } from '../../features/present/presentationGuide';
 import { runPresenterFaultAction } from '../../features/present/presenterFaultActions';
 import { runClickerAction } from '../../features/present/runClickerAction';
 import { stepBack, stepForward } from '../../features/present/stepButtons';
+import { getAskedNode, whyStore } from '../../features/why/whyStore';
 import { openExampleScenario } from '../../state/catalog/openExampleScenario';
 import { exampleScenarios } from '../../state/catalog/scenarios.precomputed';
 import type { App } from '../../state/context/appContext';
 import { getActiveApp } from '../../state/context/currentMode';
 import { getFigureSubject } from '../../state/context/figureSubject';
 import { setSeenBy } from '../../state/context/seenBy';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { getLessonStore } from '../../state/stores/lessonStore';
 import { presentationStore } from '../../state/stores/presentationStore';
 import { selectNode } from '../../state/stores/selectionStore';
@@ -162,6 +164,21 @@ it('returns from a look at an earlier moment with Backspace, which otherwise goe
   await press(tab, 'return');
   await press(tab, 'return');
   expect(getLessonStore(tab.app).getState().active!.at).toBe(at - 2);
+});
+
+it('closes What if? or the answer about a node with Backspace, and keeps its place', async () => {
+  const tab = await presentScene('No reply means victory');
+  const { app } = tab;
+  const getPlace = () => [getLessonStore(app).getState().active!.at, app.session.playhead];
+  const place = getPlace();
+  pageStore.setState({ dialog: 'whatIf' });
+  await press(tab, 'return');
+  expect([pageStore.getState().dialog, getPlace()]).toEqual([null, place]);
+  selectNode(app.stores.selection, 'n2');
+  const { playhead, revision } = app.session;
+  whyStore.setState({ question: { app, node: 'n2', playhead, revision } });
+  await press(tab, 'return');
+  expect([getAskedNode(app), getPlace()]).toEqual([null, place]);
 });
 
 it('lets go of a selected node at the next press', async () => {

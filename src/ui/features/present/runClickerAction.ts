@@ -2,7 +2,8 @@
 import { leaveBranchAtStart, returnFromBranch } from '../../state/actions/branchActions';
 import type { App } from '../../state/context/appContext';
 import { getActiveApp } from '../../state/context/currentMode';
-import { returnFromStep } from '../why/whyStore';
+import { getAskedNode, returnFromStep } from '../why/whyStore';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { selectNode } from '../../state/stores/selectionStore';
 import type { ClickerAction } from './clickerKeys';
 import { returnFromSeek } from './lecturePlace';
@@ -14,6 +15,15 @@ import { clearBlackScreen, offerRedo, toggleBlackScreen } from './presentationNa
 function dismissSelectedNode({ session, stores }: App): void {
   if (stores.view.getState().panel === null && session.scenario.view?.select === undefined)
     selectNode(stores.selection, null);
+}
+
+/** Returns false if neither What if? nor a node's answer is in front of the lecture. */
+function closeAnswers(app: App): boolean {
+  const hasPanel = pageStore.getState().dialog === 'whatIf';
+  const hasAnswer = getAskedNode(app) !== null;
+  if (hasPanel) pageStore.setState({ dialog: null });
+  if (hasAnswer) selectNode(app.stores.selection, null);
+  return hasPanel || hasAnswer;
 }
 
 export function runClickerAction(app: App, click: ClickerAction): void {
@@ -28,7 +38,7 @@ export function runClickerAction(app: App, click: ClickerAction): void {
   if (isMove && returnFromStep(app)) return void clearBlackScreen();
   if (click === 'start' || (click === 'return' && returnFromBranch(app))) return;
   if (click === 'dark') return toggleBlackScreen(app);
-  if (clearBlackScreen() || (click === 'return' && returnFromSeek())) return;
+  if (clearBlackScreen() || (click === 'return' && (closeAnswers(app) || returnFromSeek()))) return;
   dismissSelectedNode(app);
   if (click === 'back' || click === 'return') {
     if (leaveBranchAtStart(app)) offerRedo(getActiveApp(app));
