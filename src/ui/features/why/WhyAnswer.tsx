@@ -60,6 +60,11 @@ function Links({ answer: { node, event } }: { readonly answer: Answer }): ReactN
   const { t } = useTranslation();
   const app = useApp();
   const offersView = useSeenBy() === undefined && canSeeAs(app.session, node);
+  const askUnderView = (): void => {
+    const { playhead, revision } = app.session;
+    setSeenBy(app, node);
+    askWhy({ app, node: node!, playhead, revision, seenBy: node });
+  };
   // One button leads there and back, so that it keeps the focus.
   const way =
     node === undefined
@@ -73,7 +78,7 @@ function Links({ answer: { node, event } }: { readonly answer: Answer }): ReactN
     <div className="why__links">
       {way && <Button variant="link" {...way} />}
       {offersView && (
-        <Button variant="link" icon={Eye} onPress={() => setSeenBy(app, node)}>
+        <Button variant="link" icon={Eye} onPress={askUnderView}>
           {t('why.seeAs', { node })}
         </Button>
       )}

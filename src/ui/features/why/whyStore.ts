@@ -4,12 +4,14 @@ import type { NodeId } from '../../../engine/protocol';
 import { isAfter } from '../../../measure/positions';
 import type { Playhead } from '../../../session/types';
 import type { App } from '../../state/context/appContext';
+import { getSeenBy } from '../../state/context/seenBy';
 
 export interface Question {
   readonly app: App;
   readonly node: NodeId;
   readonly playhead: Playhead;
   readonly revision: number;
+  readonly seenBy?: NodeId | undefined;
 }
 
 /** The shown `event`, and the first question from which the user went back in time. */
@@ -23,10 +25,11 @@ export const whyStore = createStore<{
 const isSameRun = (app: App, asked: Question): boolean =>
   asked.app === app && asked.revision === app.session.revision;
 
-/** A question ends when the playhead moves, so that a selected node does not hide the captions of later steps. */
+/** A question ends when the playhead moves or the view changes, so that a selected node does not hide their captions. */
 export function getAskedNode(app: App): NodeId | null {
   const { question } = whyStore.getState();
   if (question === null || !isSameRun(app, question)) return null;
+  if (question.seenBy !== getSeenBy(app)) return null;
   const { event, us } = app.session.playhead;
   const isStill = event === question.playhead.event && us === question.playhead.us;
   return isStill && app.stores.selection.getState().node === question.node ? question.node : null;
@@ -63,6 +66,6 @@ export function returnFromStep(app: App): boolean {
   if (detour === null) return false;
   app.controls.seekEvent(detour.playhead.event, detour.playhead.us);
   app.stores.selection.setState({ node: detour.node });
-  whyStore.setState({ question: detour, detour: null });
+  whyStore.setState({ question: { ...detour, seenBy: getSeenBy(app) }, detour: null });
   return true;
 }
