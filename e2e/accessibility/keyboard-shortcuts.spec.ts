@@ -318,6 +318,12 @@ const PAGE: Readonly<Record<string, ShortcutCheck>> = {
     await press(page, 'Escape');
     await expect(conclave.details).toHaveCount(0);
   },
+  whatIf: async (_, page) => {
+    await press(page, 'i');
+    await expect(page.getByRole('slider', { name: 'Nodes' })).toBeVisible();
+    await press(page, 'Escape');
+    await expect(page.getByRole('slider', { name: 'Nodes' })).toHaveCount(0);
+  },
   plainLabels: async (conclave, page) => {
     const moment = await toFrame(await findMomentInClusterState('election', 'raft', 5));
     await openMoment(conclave, moment);

@@ -10,6 +10,7 @@ import { generateFuzzTrial as drawTrial } from '../../../src/fuzz/generateTrial'
 import { loadAlgorithmWithWorkload } from '../../../src/scenario/loadWorkload';
 import type { Scenario } from '../../../src/scenario/types';
 import type { ConclavePage } from '../conclavePageObject';
+import { stopClock } from '../pageClock';
 import { createShareLink } from '../runMomentShareLinks';
 import { WORKLOAD_ALGORITHM_PAIRS } from '../serviceTestSettings';
 import { pickBySeed } from '../pickBySeed';
@@ -157,7 +158,13 @@ export async function openRandomRun(
       { message: name },
     )
     .toBe(`${us} us, ${nodes} nodes, ${nodes} lines`);
-  if (draws.chance(1, 2)) await page.keyboard.press(String(draws.integer(1, Math.min(9, nodes))));
+  if (!draws.chance(1, 2)) return;
+  // A node that is selected during playback leaves the caption alone. No frame passes meanwhile.
+  await stopClock(page);
+  for (const key of [' ', String(draws.integer(1, Math.min(9, nodes))), ' '])
+    await page.keyboard.press(key);
+  await page.clock.resume();
+  await page.clock.runFor(UI_SETTLE_MS);
 }
 
 /** Clicks a random point on the leader bar, or steps forward or back. */
