@@ -166,7 +166,7 @@ describe('counts down the lease or session of a crashed leader', () => {
     ['etcd', 40_000, 'There is no leader because n4 is down, and its lease'],
     ['consul', 30_000, 'There is no leader because n5 is down, and its session'],
     ['zookeeper', 20_300, 'There is no leader because n4 is down, and its session'],
-    ['chubby', 21_000, 'There is no leader because n2 is down, and its lease'],
+    ['chubby', 21_000, 'There is no master because n2 is down, and its lease'],
   ] as const)('%s', async (id, ms, prefix) => {
     const run = await openSession(id, [CRASH_LEADER]);
     const left = parseRemainingMs(getCaptionAt(run, ms), prefix) ?? 0;

@@ -37,7 +37,7 @@ export function createSelectionStore(): SelectionStore {
 
 /** Selects a node for the user, and deselects any message. */
 export function selectNode(selection: SelectionStore, node: NodeId | null): void {
-  selection.setState(({ picks }) => ({ node, picks: picks + 1, message: null }));
+  selection.setState(({ picks }) => ({ node, picks: node ? picks + 1 : picks, message: null }));
 }
 
 /** Selects a message and deselects any node. */
