@@ -222,6 +222,7 @@ const CAUSES: readonly (readonly [RegExp, Claim])[] = [
       isMajority(t, t.b) &&
       !isMajority(t, t.b - 1),
   ],
+  [/run started that way/, (t) => t.node.belief.leader === t.run.scenario.initial?.leader],
   [/got RENEW/, (t) => gotFromNamed(t, 'RENEW') && t.node.belief.leader === t.named],
   [/no majority renewed/, (t) => leads(t.was) && !leads(t.node)],
   [/promise expired/, (t) => fired(t, 'promise') && t.node.belief.leader === null],
@@ -383,6 +384,12 @@ const isolate = (node: NodeId) => ({
   atMs: 100,
   do: 'partition',
   groups: [[node], ['n1', 'n2', 'n3', 'n4', 'n5'].filter((id) => id !== node)],
+});
+
+it('calls Chubby’s leader the master', async () => {
+  const scenario = { algorithm: 'chubby', commands: [crash] };
+  expect(await explainAt(scenario, 50, 'n5')).toMatch(/^n5 is the master\./);
+  expect(await explainAt(scenario, 110, 'n5')).toMatch(/^n5 is down\. It was the master\./);
 });
 
 it('explains a restarted highest node, and the leader that it replaces', async () => {

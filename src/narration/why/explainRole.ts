@@ -6,16 +6,17 @@ import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import { findMissedNews, findMissingMajority, findStoppage } from './faultCauses';
 import type { Cause } from './stepCauses';
-import { explainChange, findLoss, isCandidacy } from './stepCauses';
+import { explainChange, findLoss, getLeaderWord, isCandidacy } from './stepCauses';
 
 function describeRole(run: RunView, node: NodeView, word: string, isOwnView: boolean): string {
   const { leader } = node.belief;
-  if (leader === null) return isCandidacy(run, node.role) ? `is a ${word}` : 'knows no leader';
+  if (leader === null)
+    return isCandidacy(run, node.role) ? `is a ${word}` : `knows no ${getLeaderWord(run)}`;
   if (leader !== node.id) return `follows ${formatNode(leader)}`;
   const { stale, conflicting } = getClusterStatus(run);
   if (isOwnView || stale.includes(leader)) return 'believes that it leads';
   const rival = conflicting.includes(leader) && conflicting.find((one) => one !== leader);
-  return rival ? `leads, and so does ${formatNode(rival)}` : 'is the leader';
+  return rival ? `leads, and so does ${formatNode(rival)}` : `is the ${getLeaderWord(run)}`;
 }
 
 /** The role is a predicate. A node that has taken no step has no cause. */
@@ -57,8 +58,5 @@ function findAnswer(
 export function explainRole(run: RunView, id: NodeId, isOwnView = false): Cause | null {
   const [role, cause] = findAnswer(run, run.world.node(id), isOwnView);
   const text = `${formatNode(id, 'Node')} ${role}. ${cause?.text ?? ''}`.trim();
-  const { leaderWord = 'leader' } = run.algorithm.presentation.texts.en;
-  return role === ''
-    ? null
-    : { text: text.replaceAll(/ leader\b/g, ` ${leaderWord}`), event: cause?.event ?? null };
+  return role === '' ? null : { text, event: cause?.event ?? null };
 }

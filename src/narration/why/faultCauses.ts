@@ -5,6 +5,7 @@ import { listServers, needsQuorum } from '../../measure/clusterStatus';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
 import type { Cause } from './stepCauses';
+import { getLeaderWord } from './stepCauses';
 
 /** Tells whether something is so after a number of events. */
 type Condition = (events: number) => boolean;
@@ -23,7 +24,7 @@ export function findStoppage(run: RunView, { id }: NodeView): Cause | null {
   const pause = findOnset(run, (at) => paused.after(at), 'It learns nothing until it resumes.');
   const cause = crash ?? pause;
   if (!cause?.event || belief.after(cause.event).leader !== id) return cause;
-  return { ...cause, text: `It was the leader. ${cause.text}` };
+  return { ...cause, text: `It was the ${getLeaderWord(run)}. ${cause.text}` };
 }
 
 function hasHeard({ trace, playhead }: RunView, to: NodeId, from: NodeId, since: number): boolean {
@@ -53,7 +54,7 @@ export function findMissedNews(
     .findLast(({ node }) => history.isCandidate(node));
   if (isDirect && latest && latest.node !== leader && latest.since > since) {
     const rival = formatNode(latest.node);
-    const cut = findCut(latest.node, `It cannot reach the new leader, ${rival}.`);
+    const cut = findCut(latest.node, `It cannot reach the new ${getLeaderWord(run)}, ${rival}.`);
     const text = `It has had no message from ${rival} since ${rival} took over.`;
     if (cut || !hasHeard(run, id, latest.node, latest.since))
       return cut ?? { text, event: latest.since };

@@ -5,6 +5,7 @@ import { fillTemplate } from '../../lib/textFormats';
 import type { RunView } from '../../session/types';
 import { describeEvent } from '../captions/stepCaptions';
 import { createEventCache } from '../steps/eventCache';
+import { getSharedValues } from '../phraseFormat';
 import { describeRow, formatRow } from '../steps/rowText';
 
 export interface Cause {
@@ -41,6 +42,9 @@ export function explainChange(run: RunView, node: NodeView, event: number): Caus
   const row = describeRow(run, { events: [event] }, { hasReasons: true, capitals: 0 });
   return { text: `The deciding step: ${formatRow(row)}.`, event };
 }
+
+export const getLeaderWord = ({ algorithm }: RunView): string =>
+  String(getSharedValues(algorithm.presentation.texts.en)['leaderWord']);
 
 export const isCandidacy = ({ algorithm }: RunView, role: string): boolean =>
   ['hand', 'electing'].includes(algorithm.presentation.roles[role]?.glyph ?? '');
