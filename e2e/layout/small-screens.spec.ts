@@ -370,14 +370,14 @@ test.describe('at 720p', () => {
 
     await conclave.chooseFromMenu('What if?');
     const switches = dialog.getByRole('listitem');
-    await expect(switches.first()).toBeVisible();
+    await expect(switches).toHaveCount(9);
     await expect(dialog.getByRole('slider').last()).toBeInViewport({ ratio: 1 });
     for (const one of await switches.all()) {
       await one.getByRole('heading').click();
       await expect(one.getByRole('button').last()).toBeInViewport({ ratio: 0.95 });
       expect((await getOverflow(dialog)).x).toBe(0);
     }
-    await expectInViewWhileScrolling(conclave, 'Replay');
+    for (const button of ['Close', 'Replay']) await expectInViewWhileScrolling(conclave, button);
     await conclave.closeDialog();
 
     await open('New exercise with', 'Node IDs');
