@@ -6,9 +6,10 @@ export const why: WhyTexts = {
   lost: {
     VR2: ({ ballot }, { state, belief }) =>
       ballot === (belief.attempt ?? (state as ReplicaState).stable.promisedBallot) &&
-      'It voted for {{from, node}} in ballot {{ballot}}, and promised to elect no other master for a lease.',
+      'It voted for {{from, node}} in ballot {{ballot}}, and promised not to vote for another node until the lease expires.',
     ST2: (_, { role }) =>
-      role === 'waiting' && 'It restarted, and must wait for a lease before it may vote or run.',
+      role === 'waiting' &&
+      'It restarted, and must wait for a lease to expire before it may vote or run.',
   },
   changed: {
     VO3: 'It asked for votes, and got {{votes}} of {{total}}, a majority.',

@@ -11,7 +11,7 @@ import { changePresentationSpeed } from './presentationSpeed';
 import { presentationGuide } from './presentationGuide';
 import { clearBlackScreen, offerRedo, toggleBlackScreen } from './presentationNavigation';
 
-/** The explanation of a selected node would replace every later caption. A panel or a scene may need the selection. */
+/** A selected node's menu would cover the next step. A panel or a scene may need the selection. */
 function dismissSelectedNode({ session, stores }: App): void {
   if (stores.view.getState().panel === null && session.scenario.view?.select === undefined)
     selectNode(stores.selection, null);

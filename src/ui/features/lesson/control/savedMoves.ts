@@ -1,4 +1,7 @@
-/** The moves made in each puzzle. They last until the tab closes. Homework stores its own. */
+/**
+ * The moves made in each puzzle. They last until the tab closes, so that the next class or the next user
+ * of a computer does not open the solution. Homework stores its own.
+ */
 import * as z from 'zod/mini';
 import type { CommandAction } from '../../../../engine/protocol';
 import type { SceneDryRun } from '../../../../lessons';
