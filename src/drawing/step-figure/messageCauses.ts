@@ -1,6 +1,6 @@
 /** Finds the messages that led to an event. It reads nothing after that event. */
 import { isReplyShape } from '../../narration/rounds/roundSummary';
-import { createEventCache } from '../../narration/steps/eventCache';
+import { findTimerSetter } from '../../narration/steps/timerSetter';
 import { listEventSends } from '../../narration/steps/traffic';
 import type { RunView } from '../../session/types';
 import { findSendingHandler, getSentMessageAppearance } from '../messages/messageAppearance';
@@ -51,24 +51,11 @@ export function listHandlerEvents({ trace }: RunView, handler: number, until: nu
   return events;
 }
 
-/** Returns the event whose handler set the timer that fires in an event, or -1 if it ran from the start. */
-const findTimerSetter = createEventCache((run, fired): number => {
-  const { actor, timer } = run.trace.event(fired);
-  if (actor === null || timer === null || fired === 0) return -1;
-  const isSame = (one: { readonly name: string; readonly key: string }): boolean =>
-    one.name === timer.name && one.key === timer.key;
-  const { timers } = run.step(fired - 1).world.node(actor);
-  const setUs = timers.find((one) => one.part === timer.part && isSame(one))?.setUs ?? -1;
-  const { trace } = run;
-  const first = trace.countAt(setUs - 1);
-  for (let event = Math.min(fired, trace.countAt(setUs)) - 1; event >= first; event--)
-    if (
-      trace.actorOf(event) === trace.actorOf(fired) &&
-      run.step(event).effects.some((effect) => effect.do === 'setTimer' && isSame(effect))
-    )
-      return findSendingHandler(run, event);
-  return -1;
-});
+/** Returns the event whose handler set the timer that fires in an event, or -1 if none did. */
+function findSettingHandler(run: RunView, fired: number): number {
+  const setter = findTimerSetter(run, fired);
+  return setter?.timerUs === undefined ? -1 : findSendingHandler(run, setter.event);
+}
 
 /** Returns the message at which a request or its reply had got stuck by an event, or null if neither had. */
 function findStuckMessage(run: RunView, request: StepMessage, by: number): StepMessage | null {
@@ -94,10 +81,10 @@ function listMissed(run: RunView, heard: number, setter: number, fired: number):
 
 /** Lists what a timeout waited for in vain: requests of a type that got no reply, or else a heartbeat. */
 function listAwaited(run: RunView, fired: number): readonly StepMessage[] {
-  let setter = findTimerSetter(run, fired);
+  let setter = findSettingHandler(run, fired);
   // A timer that only sets another one prolongs the same wait.
   if (setter >= 0 && run.trace.kind(setter) === 'timer' && listSent(run, setter).length === 0)
-    setter = findTimerSetter(run, setter);
+    setter = findSettingHandler(run, setter);
   if (setter < 0) return [];
   const requests = listHandlerEvents(run, setter, fired)
     .flatMap((event) => listSent(run, event))

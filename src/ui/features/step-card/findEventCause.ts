@@ -2,16 +2,9 @@
  * Finds what caused an event (a message, timer, disk write or command) and the earlier event that
  * initiated it.
  */
-import type { StepEffect, EventRecord, NodeId, Step, Micros } from '../../../engine/protocol';
-import { isDeadlineEvent } from '../../../session/goals/isDeadlineEvent';
+import type { EventRecord, NodeId, Step, Micros } from '../../../engine/protocol';
+import { findTimerSetter } from '../../../narration/steps/timerSetter';
 import type { RunView } from '../../../session/types';
-
-const MAX_LOOKBACK_EVENTS = 4000;
-/**
- * The maximum number of earlier events to inspect in full, because inspecting one may require a
- * replay.
- */
-const MAX_LOOKBACK_STEPS = 64;
 
 /** The earlier event that sent the message, set the timer or started the disk write. */
 export interface CausingEvent {
@@ -38,7 +31,7 @@ export type EventCauseInfo =
 
 /**
  * Returns what triggered an event, or null if that is unknown. `findOrigin` enables the slow search
- * for the event that set a timer or started a disk write.
+ * for the event that set a timer.
  */
 export function findEventCause(
   run: RunView,
@@ -56,10 +49,7 @@ export function findEventCause(
     case 'timer':
       return getTimerCause(run, event, findOrigin);
     case 'written':
-      return {
-        by: 'write',
-        origin: findOrigin ? findLastEventWithEffect(run, event, isDiskWrite) : null,
-      };
+      return { by: 'write', origin: findWriteStart(run, event) };
     case 'command':
       return getCommandCause(run, event, null);
     case 'restart':
@@ -73,67 +63,23 @@ export function findEventCause(
   }
 }
 
-function isDiskWrite(effect: StepEffect): boolean {
-  return effect.do === 'persist' && effect.writeUs > 0;
-}
-
 function getTimerCause(run: RunView, event: EventRecord, findOrigin: boolean): EventCauseInfo {
-  const { name, key } = event.timer ?? { name: '', key: '' };
-  const set = (effect: StepEffect): boolean =>
-    effect.do === 'setTimer' && effect.name === name && effect.key === key;
-  if (!findOrigin) return { by: 'timer', timer: name, origin: null };
-  const own = findLastEventWithEffect(run, event, set);
-  const detect = findDetectionStart(run, event);
-  return detect !== null && detect.event > (own?.event ?? -1)
-    ? { by: 'detection', timer: name, origin: detect }
-    : { by: 'timer', timer: name, origin: own };
+  const setter = findOrigin ? findTimerSetter(run, event.number) : null;
+  return {
+    by: setter !== null && run.trace.kind(setter.event) === 'command' ? 'detection' : 'timer',
+    timer: event.timer?.name ?? '',
+    origin: setter && { ...setter, us: run.trace.timeUs(setter.event) },
+  };
 }
 
-/** Returns the `detect` command if it set the timer. Its step lists no effects, so the node's timers tell. */
-function findDetectionStart(
-  run: RunView,
-  { number, actor, timer }: EventRecord,
-): CausingEvent | null {
-  const start = run.commands.find(
-    ({ command, outcome }) => command.do === 'detect' && outcome?.effect === 'done',
-  )?.outcome;
-  if (!start || start.event > number || actor === null) return null;
-  const findTimerBefore = (event: number) =>
-    event === 0
-      ? undefined
-      : run
-          .step(event - 1)
-          .world.node(actor)
-          .timers.find(({ name, key }) => name === timer?.name && key === timer.key);
-  const isSetByCommand =
-    findTimerBefore(number)?.setUs === start.us && findTimerBefore(start.event) === undefined;
-  return isSetByCommand ? { event: start.event, us: start.us } : null;
-}
-
-/** Finds the same node's most recent earlier event with a matching effect. */
-function findLastEventWithEffect(
-  run: RunView,
-  { number, actor }: EventRecord,
-  matches: (effect: StepEffect) => boolean,
-): CausingEvent | null {
-  const { trace } = run;
-  const index = actor === null ? -1 : run.world.ids.indexOf(actor);
-  let inspected = 0;
-  for (let event = number - 1; event >= Math.max(0, number - MAX_LOOKBACK_EVENTS); event--) {
-    if (trace.actorOf(event) !== index) continue;
-    const kind = trace.kind(event);
-    if (kind === 'drop' || kind === 'arrive') continue;
-    if (++inspected > MAX_LOOKBACK_STEPS) return null;
-    // A timer that lets simultaneous messages go first sets itself again, for no time.
-    if (isDeadlineEvent(run, event)) continue;
-    const effect = run.step(event).effects.findLast(matches);
-    if (effect === undefined) continue;
-    return {
-      event,
-      us: trace.timeUs(event),
-      ...(effect.do === 'setTimer' && { timerUs: effect.us }),
-    };
-  }
+/** A node handles nothing while it writes, so its previous step started the write. */
+function findWriteStart({ trace }: RunView, { number }: EventRecord): CausingEvent | null {
+  for (let event = number - 1; event >= 0; event--)
+    if (
+      trace.actorOf(event) === trace.actorOf(number) &&
+      !['drop', 'arrive'].includes(trace.kind(event))
+    )
+      return { event, us: trace.timeUs(event) };
   return null;
 }
 

@@ -300,3 +300,21 @@ it('traces a timer to the command that started failure detection, until its node
     { by: 'timer', origin: { event: first!.event } },
   ]);
 });
+
+it('traces a timer back past the many messages of a round', async () => {
+  const flooding = await runScenarioDocument({
+    algorithm: 'floodmax',
+    nodes: 25,
+    topology: { kind: 'grid' },
+    network: { delayMs: 10 },
+    params: { optimized: true, roundMs: 12 },
+  });
+  const event = Array.from({ length: flooding.trace.length }, (_, at) => at).find(
+    (at) => flooding.trace.kind(at) === 'timer',
+  )!;
+  const { origin } = findEventCause(flooding, flooding.step(event), true)!;
+  expect(flooding.trace.event(origin!.event)).toMatchObject({
+    kind: 'start',
+    actor: flooding.trace.event(event).actor,
+  });
+});
