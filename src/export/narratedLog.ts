@@ -9,8 +9,7 @@ import { formatBugLabel } from './bugLabel';
 import type { ExportTimeRange } from './eventLogExport';
 import { createExportTextFormatter } from './exportTextFormatter';
 import { hasRounds } from '../narration/rounds/rounds';
-import { mergeRestartCaptions } from '../narration/captions/mergeRestartCaptions';
-import { groupBy } from '../lib/collections/groupBy';
+import { omitToldRestarts } from '../narration/captions/omitToldRestarts';
 
 /**
  * The kinds of key event that concern the whole cluster. They get their own log line, because the
@@ -39,32 +38,27 @@ export function formatNarratedLog(
   const entries = getKeyEvents(run)
     .all.filter(({ kind, us }) => CLUSTER_EVENTS.has(kind) && us >= fromUs && us <= toUs)
     // Sort each key event (such as an election result) just after the last step that belongs to it.
-    .map(({ until, us, phrase }) => ({
-      order: until - 0.5,
-      us,
-      text: say(phrase),
-      isCaption: false,
-    }));
-  const end = run.trace.countAt(toUs);
-  for (let event = run.trace.countAt(fromUs - 1); event < end; event++) {
-    const output = getProgramOutput(run, event);
-    if (!includesRoutine && output.length === 0 && !isNotableEvent(run, event)) continue;
-    const texts = [say(describeEvent(run, event)), ...output.map((line) => `  log: ${line}`)];
+    .map(({ until, us, phrase }) => ({ order: until - 0.5, us, text: say(phrase) }));
+  const start = run.trace.countAt(fromUs - 1);
+  const events = Array.from({ length: run.trace.countAt(toUs) - start }, (_, at) => start + at);
+  const listed = events.filter(
+    (event) =>
+      includesRoutine || getProgramOutput(run, event).length > 0 || isNotableEvent(run, event),
+  );
+  for (const event of omitToldRestarts(run, listed)) {
+    const output = getProgramOutput(run, event).map((line) => `  log: ${line}`);
     const us = run.trace.timeUs(event);
-    entries.push(...texts.map((text, at) => ({ order: event, us, text, isCaption: at === 0 })));
+    for (const text of [say(describeEvent(run, event)), ...output])
+      entries.push({ order: event, us, text });
   }
   entries.sort((a, b) => a.us - b.us || a.order - b.order);
   const formatTime = (us: number): string =>
     hasRounds(run) ? instant(us) : `${(us / 1000).toFixed(1)} ms`;
-  const told = entries.filter(
-    ({ order, text }, index) => Number.isInteger(order) || text !== entries[index - 1]?.text,
-  );
-  const lines = [...groupBy(told, ({ us }) => us)].flatMap(([us, group]) =>
-    mergeRestartCaptions(
-      group.map(({ text }) => text),
-      (at) => !group[at]!.isCaption,
-    ).map((text) => `${formatTime(us).padStart(formatTime(toUs).length)}  ${text}`),
-  );
+  const lines = entries
+    .filter(
+      ({ order, text }, index) => Number.isInteger(order) || text !== entries[index - 1]?.text,
+    )
+    .map(({ us, text }) => `${formatTime(us).padStart(formatTime(toUs).length)}  ${text}`);
   const label = formatBugLabel(run);
   return label === '' ? lines : [label, ...lines];
 }

@@ -29,6 +29,7 @@ export function createNarrationPhrase(
 /** Returns the values that every shared template can use, from an algorithm's texts. */
 export const getSharedValues = ({ leaderWord = 'leader' }: Texts): PhrasePlaceholderValues => ({
   leaderWord,
+  restarts: 'restarts',
 });
 
 /**

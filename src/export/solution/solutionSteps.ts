@@ -26,7 +26,7 @@ import type { RunView, Session } from '../../session/types';
 import type { ExportTextFormatter } from '../exportTextFormatter';
 import { readFigure } from './bareFigure';
 import type { Figure, FigureArrow } from './figureLayout';
-import { mergeRestartCaptions } from '../../narration/captions/mergeRestartCaptions';
+import { omitToldRestarts } from '../../narration/captions/omitToldRestarts';
 
 export interface StepMessage extends Pick<SentMessageRecord, 'from' | 'to' | 'type'> {
   readonly label: string;
@@ -188,7 +188,7 @@ function describeRound(
   );
   const describe = (event: number): TranslatablePhrase => describeStep(run.step(event), run);
   const describeAll = (list: readonly number[]): readonly string[] =>
-    dropRepeatedRemarks(mergeRestartCaptions(mergeCaptions(list.map(describe), run, say)));
+    dropRepeatedRemarks(mergeCaptions(omitToldRestarts(run, list).map(describe), run, say));
   if (events.length > 0 && events.length <= MAX_CAPTIONS) return describeAll(events);
   if (summary.length <= SHORT_SUMMARY_LENGTH) return [summary];
   const decisive = events.filter((event) => {

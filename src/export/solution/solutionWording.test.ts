@@ -54,7 +54,7 @@ it('keeps what a program logs, even if it reads like a caption', async () => {
 it.each([
   ['bully', 'crash', [3], /^Node 3 restarts\. It has the highest ID/],
   ['bully', 'crash', [1, 3], /^Node 1 restarts and sends ELECTION/],
-  ['bully', 'wipe', [1], /^Node 1 restarts with an empty disk\. It sends ELECTION/],
+  ['bully', 'wipe', [1], /^Node 1 restarts with an empty disk and sends ELECTION/],
   ['raft', 'wipe', [1], /^Node 1 restarts with an empty disk\. It starts in term 0/],
 ])('reports a restart once: %s after a %s of %j', async (algorithm, fault, node, expected) => {
   const commands = [

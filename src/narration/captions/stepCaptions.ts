@@ -24,6 +24,9 @@ export function describeStep(step: Step, run: RunView): TranslatablePhrase {
   );
 }
 
+const isWipedRestart = ({ event: { kind, actor, number } }: Step, run: RunView): boolean =>
+  kind === 'restart' && getRunHistory(run).node(actor!).wiped.after(number);
+
 /**
  * Returns the algorithm's caption for the last protocol rule applied in this step. Rules without a
  * caption are skipped. A timer that changes no node's role or belief gets the first, so that a session's expiry is not told
@@ -40,7 +43,10 @@ function findRuleSentence(step: Step, run: RunView): TranslatablePhrase | null {
   for (const effect of isCause ? step.effects : step.effects.toReversed()) {
     if (effect.do !== 'rule') continue;
     const result = sentences[effect.id]?.(step) ?? null;
-    if (result !== null) return result;
+    if (result === null) continue;
+    return isWipedRestart(step, run)
+      ? { ...result, values: { ...result.values, restarts: 'restarts with an empty disk' } }
+      : result;
   }
   return null;
 }
@@ -162,7 +168,7 @@ function describeHandledEvent(step: Step, run: RunView): TranslatablePhrase {
   const { event } = step;
   const node = step.node ?? event.actor ?? '';
   const facts = getRunHistory(run).factsIn(event.number, event.number + 1);
-  const cause = getCauseClause(step, run, node);
+  const cause = getCauseClause(step, run);
   const clauses = [
     getProgramChangeClause(step, run, facts) ?? getChangeClause(run, node, facts),
     getSendClause(step, run),
@@ -215,8 +221,8 @@ function getProgramChangeClause(step: Step, run: RunView, facts: readonly Fact[]
   return createAttemptClause(run, wasLeader ? 'resigns' : 'enters', term, {});
 }
 
-function getCauseClause(step: Step, run: RunView, node: NodeId): Clause {
-  const { kind, timer, number } = step.event;
+function getCauseClause(step: Step, run: RunView): Clause {
+  const { kind, timer } = step.event;
   if (kind === 'deliver') {
     const { message, from } = getMessageValues(step, run);
     const isOwn = step.event.message === null;
@@ -232,9 +238,7 @@ function getCauseClause(step: Step, run: RunView, node: NodeId): Clause {
       values: { timer: wait === undefined ? timer.name : markAsTranslationKey(wait.word) },
     };
   }
-  if (kind === 'restart' && getRunHistory(run).node(node).wiped.after(number)) {
-    return { key: 'restartWiped', values: {} };
-  }
+  if (isWipedRestart(step, run)) return { key: 'restartWiped', values: {} };
   if (kind === 'restart' && !hasSavedState(run, step)) return { key: 'restartUnsaved', values: {} };
   return { key: kind, values: {} };
 }

@@ -13,7 +13,7 @@ import { getRoundEndUs, getRoundNumber } from './rounds';
 import { getRunHistory } from '../runHistoryIndex';
 import { describeStep } from '../captions/stepCaptions';
 import { findWhyRunIsStuck } from '../cluster-status/stuckClusterDetection';
-import { mergeRestartCaptions } from '../captions/mergeRestartCaptions';
+import { omitToldRestarts } from '../captions/omitToldRestarts';
 import { getRowClause } from '../steps/rowClause';
 import type { RowClause } from '../steps/rowClause';
 import { addReason, fillRowTemplate } from '../steps/rowTemplate';
@@ -346,19 +346,14 @@ function formatSummary(
 ): string {
   const hasMajor = all.some((action) => !isMinor(action) && !action.clauses.every(isMissed));
   const actions = hasMajor ? all.filter((action) => !isMinor(action)) : all;
-  const full = mergeRestartCaptions([
-    ...standalone,
-    ...actions.map(({ sentence }) => sentence),
-  ]).join(' ');
+  const full = [...standalone, ...actions.map(({ sentence }) => sentence)].join(' ');
   // A single step keeps its caption, which gives the reason. After a node's further steps, the
   // caption's numbers, such as the votes so far, would be out of date.
   const isSingle =
     actions.length === 1 && all.filter(({ node }) => node === actions[0]?.node).length === 1;
   if (actions.length === 0 || (isSingle && full.length <= maxLength)) return full;
   const room = maxLength - standalone.join(' ').length;
-  return mergeRestartCaptions([...standalone, formatNodeActions(run, actions, say, room)]).join(
-    ' ',
-  );
+  return [...standalone, formatNodeActions(run, actions, say, room)].join(' ');
 }
 
 /** True for a command that only fires a timer or drops a message. The event that it causes says what happens. */
@@ -397,7 +392,8 @@ export function summarizeRound(
   const actions: NodeAction[] = [];
   /** The number of commands at the end of `standalone` that came after every action. */
   let trailing = 0;
-  for (let event = start; event < end; event++) {
+  const events = Array.from({ length: end - start }, (_, at) => start + at);
+  for (const event of omitToldRestarts(run, events)) {
     const step = run.step(event);
     const { kind, message, sends, actor } = step.event;
     for (let index = sends[0]; index < sends[1]; index++) sent.push(index);

@@ -108,7 +108,7 @@ export const noElectionOnRestart = defineBug({
       caption: {
         ...getCaptions('ST1'),
         restartAlone:
-          '{{node, Node}} restarts. It has the highest ID, so it declares itself coordinator, but notifies no other node.',
+          '{{node, Node}} {{restarts}}. It has the highest ID, so it declares itself coordinator, but notifies no other node.',
       },
     },
     ST2: {
@@ -117,7 +117,7 @@ export const noElectionOnRestart = defineBug({
       caption: {
         ...getCaptions('ST2'),
         restart:
-          '{{node, Node}} restarts and waits {{okMs, duration}} for an OK, but sends no ELECTION.',
+          '{{node, Node}} {{restarts}} and waits {{okMs, duration}} for an OK, but sends no ELECTION.',
       },
     },
     ER3: UNANNOUNCED_ER3,

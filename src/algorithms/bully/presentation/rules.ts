@@ -154,9 +154,9 @@ export const rules: TypedRuleTable<State, Params> = {
       startAlone:
         '{{node, Node}} starts up. It is the only node, so it declares itself coordinator.',
       restart:
-        '{{node, Node}} restarts. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told, node}}.',
+        '{{node, Node}} {{restarts}}. It has the highest ID, so it declares itself coordinator and sends COORDINATOR to {{told, node}}.',
       restartAlone:
-        '{{node, Node}} restarts. It is the only node, so it declares itself coordinator.',
+        '{{node, Node}} {{restarts}}. It is the only node, so it declares itself coordinator.',
     },
     getValues: ({ step }) => ({
       case: markIfAlone(step.event.kind === 'restart' ? 'restart' : 'start', step),
@@ -173,7 +173,7 @@ export const rules: TypedRuleTable<State, Params> = {
     caption: {
       by: 'event',
       restart:
-        '{{node, Node}} restarts and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs, duration}} for an OK.',
+        '{{node, Node}} {{restarts}} and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs, duration}} for an OK.',
       other:
         '{{node, Node}} starts up and sends ELECTION to every node with a higher ID ({{higher}}). It waits {{okMs, duration}} for an OK.',
     },

@@ -111,7 +111,7 @@ export const noRestartWait = defineBug({
     ST2: {
       lines: ['promises are lost: start a random backoff, and vote when asked'],
       row: 'may vote at once',
-      caption: '{{node, Node}} restarts without its promises, and is free to vote at once.',
+      caption: '{{node, Node}} {{restarts}} without its promises, and is free to vote at once.',
     },
   },
 });

@@ -54,7 +54,7 @@ const serverRules = {
     caption: {
       by: 'call',
       start: '{{node, Node}} starts with an empty log.',
-      restart: '{{node, Node}} restarts and will rebuild its state from the log on its disk.',
+      restart: '{{node, Node}} {{restarts}} and will rebuild its state from the log on its disk.',
     },
   },
   SV2: {

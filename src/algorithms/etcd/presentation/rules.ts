@@ -26,7 +26,8 @@ const clientRules = {
     row: 'ask[s|] for a lease',
     caption: {
       by: 'event',
-      restart: '{{node, Node}} restarts without a session and sends LeaseGrant to request a lease.',
+      restart:
+        '{{node, Node}} {{restarts}}. It has no session, and sends LeaseGrant to request a lease.',
       other: '{{node, Node}} starts and sends LeaseGrant to request a lease.',
     },
     getValues: ({ step }) => ({ event: step.event.kind }),

@@ -110,7 +110,7 @@ export const voteNotDurable = defineBug({
       row: { nothing: 'remember[s|] no vote' },
       caption: {
         ...rules.RS1.caption,
-        nothing: '{{node, Node}} restarts in term {{term}} and remembers no vote.',
+        nothing: '{{node, Node}} {{restarts}} in term {{term}} and remembers no vote.',
       },
     },
   },

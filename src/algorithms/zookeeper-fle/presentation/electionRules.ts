@@ -78,7 +78,7 @@ export const electionRules: TypedRuleTable<State, Params> = {
     row: 'vote[s|] for [itself|themselves]',
     action: 'voteForSelf',
     caption:
-      '{{node, Node}} restarts in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
+      '{{node, Node}} {{restarts}} in the LOOKING state and votes for itself in round {{round}} (last zxid on disk: {{zxid}}).',
   },
   LK1: {
     group: 'On becoming LOOKING',

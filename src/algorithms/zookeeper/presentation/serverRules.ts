@@ -102,8 +102,8 @@ export const serverRules: TypedRuleTable<ServerState, Params> = {
     action: 'recover',
     caption: {
       by: 'servers',
-      one: '{{node, Node}} restarts and accepts client connections. Every session timeout is reset.',
-      several: '{{node, Node}} restarts and looks for the ensemble leader.',
+      one: '{{node, Node}} {{restarts}} and accepts client connections. Every session timeout is reset.',
+      several: '{{node, Node}} {{restarts}} and looks for the ensemble leader.',
     },
     getValues: getServerCountValues,
   },

@@ -77,7 +77,7 @@ export function getCaptionValues({ before, after }: CaptionContext): RuleConditi
 /** The first sentence of the caption for each cause of an election. */
 const CAUSES = {
   first: '{{node, Node}} starts up.',
-  again: '{{node, Node}} restarts with no saved state.',
+  again: '{{node, Node}} {{restarts}} and has no saved state.',
   made: '{{node, Node}} times out early and starts an election.',
   silentCoordinator: '{{node, Node}} gets no reply from {{c, node}} and suspects a crash.',
   doubts: '{{node, Node}} suspects that {{c, node}} has crashed.',

@@ -51,7 +51,7 @@ export const replicaRules: RuleTable = {
     row: 'may not vote yet',
     reason: 'in case [it|they] made a promise before the crash',
     caption:
-      '{{node, Node}} restarts. It may have made a promise before the crash, so it will not vote for the next {{leaseMs, duration}}.',
+      '{{node, Node}} {{restarts}}. It may have made a promise before the crash, so it will not vote for the next {{leaseMs, duration}}.',
   },
   ST3: {
     group: 'On replica restart',

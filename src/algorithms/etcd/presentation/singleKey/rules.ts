@@ -20,7 +20,7 @@ const clientRules = {
     ...queue.SE1,
     caption: {
       by: 'event',
-      restart: '{{node, Node}} restarts and asks etcd for a new lease.',
+      restart: '{{node, Node}} {{restarts}} and asks etcd for a new lease.',
       other: '{{node, Node}} starts and asks etcd for a lease.',
     },
   },

@@ -106,9 +106,9 @@ export const rules = {
     },
     caption: {
       by: 'silentMs',
-      null: '{{node, Node}} restarts and has forgotten its promises, but it will reply to proposers immediately.',
+      null: '{{node, Node}} {{restarts}} and has forgotten its promises, but it will reply to proposers immediately.',
       other:
-        '{{node, Node}} restarts and has forgotten its promises, so it will not reply to any proposer for {{silentMs, duration}}.',
+        '{{node, Node}} {{restarts}} and has forgotten its promises, so it will not reply to any proposer for {{silentMs, duration}}.',
     },
     getValues: ({ step }) => ({ silentMs: findTimerDurationMs(step, 'silence') }),
   },

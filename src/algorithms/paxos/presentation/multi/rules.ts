@@ -75,9 +75,9 @@ export const rules = {
     action: { other: 'recover' },
     caption: {
       by: 'isEmpty',
-      true: '{{node, Node}} restarts and finds no promise or chosen value on its disk.',
+      true: '{{node, Node}} {{restarts}} and finds no promise or chosen value on its disk.',
       other:
-        '{{node, Node}} restarts and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
+        '{{node, Node}} {{restarts}} and reloads its state from disk (promised ballot: {{maxBal}}, chosen slots: {{chosen}}).',
     },
     getValues: ({ after }) => ({
       maxBal: after.stable.maxBal,

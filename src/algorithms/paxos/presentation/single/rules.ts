@@ -70,9 +70,9 @@ export const rules = {
     action: 'lackResult',
     caption: {
       by: 'ms',
-      null: '{{node, Node}} restarts without knowing the chosen value.',
+      null: '{{node, Node}} {{restarts}} without knowing the chosen value.',
       other:
-        '{{node, Node}} restarts without knowing the chosen value. Unless it learns the value within {{ms, duration}}, it will start a ballot.',
+        '{{node, Node}} {{restarts}} without knowing the chosen value. Unless it learns the value within {{ms, duration}}, it will start a ballot.',
     },
     getValues: ({ step }) => ({ ms: findTimerDurationMs(step, 'retry') }),
   },
@@ -84,7 +84,7 @@ export const rules = {
     row: '[does|do] not know the result',
     action: 'lackResult',
     caption:
-      '{{node, Node}} restarts. It is not a proposer, so it must wait for another node to announce the chosen value.',
+      '{{node, Node}} {{restarts}}. It is not a proposer, so it must wait for another node to announce the chosen value.',
   },
   ST5: {
     group: START,

@@ -80,17 +80,17 @@ const startupRules = {
       by: 'kept',
       // Nothing is recovered if nothing was persisted or the disk was wiped.
       nothing:
-        '{{node, Node}} restarts with an empty disk. It starts in term {{term}}, with no vote and an empty log.',
+        '{{node, Node}} {{restarts}}. It starts in term {{term}}, with no vote and an empty log.',
       term_one:
-        '{{node, Node}} restarts and recovers term {{term}} and {{count}} log entry from disk. It does not know the leader yet.',
+        '{{node, Node}} {{restarts}} and recovers term {{term}} and {{count}} log entry from disk. It does not know the leader yet.',
       term_other:
-        '{{node, Node}} restarts and recovers term {{term}} and {{count}} log entries from disk. It does not know the leader yet.',
+        '{{node, Node}} {{restarts}} and recovers term {{term}} and {{count}} log entries from disk. It does not know the leader yet.',
       snapshot:
-        '{{node, Node}} restarts and recovers term {{term}}, a snapshot up to index {{first}} and the rest of its log. It does not know the leader yet.',
+        '{{node, Node}} {{restarts}} and recovers term {{term}}, a snapshot up to index {{first}} and the rest of its log. It does not know the leader yet.',
       vote_one:
-        '{{node, Node}} restarts and recovers term {{term}}, its vote for {{votedFor, node}} and {{count}} log entry from disk. It does not know the leader yet.',
+        '{{node, Node}} {{restarts}} and recovers term {{term}}, its vote for {{votedFor, node}} and {{count}} log entry from disk. It does not know the leader yet.',
       vote_other:
-        '{{node, Node}} restarts and recovers term {{term}}, its vote for {{votedFor, node}} and {{count}} log entries from disk. It does not know the leader yet.',
+        '{{node, Node}} {{restarts}} and recovers term {{term}}, its vote for {{votedFor, node}} and {{count}} log entries from disk. It does not know the leader yet.',
     },
     getValues: ({ after, step }) => {
       const { log, currentTerm, votedFor, snapshot } = after.stable;

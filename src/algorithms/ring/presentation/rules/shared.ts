@@ -104,7 +104,7 @@ export function createStartRules(action: string): Rules {
       lines: ['on restart: start an election (no state is kept)'],
       row: 'start[s|] <an election|elections>',
       action: 'startElection',
-      caption: `{{node, Node}} restarts and initiates an election. It ${action}`,
+      caption: `{{node, Node}} {{restarts}} and initiates an election. It ${action}`,
     },
     ST4: {
       group: START,
