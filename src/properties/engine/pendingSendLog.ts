@@ -22,12 +22,6 @@ export interface PendingSend {
   readonly excused: boolean;
 }
 
-/** A snapshot of the pending sends. It stays small however long the run is. */
-interface SendLogMark {
-  readonly sends: number;
-  readonly open: readonly (readonly [sent: number, open: PendingSend])[];
-}
-
 export class PendingSendLog {
   /** The undelivered messages by index, in ascending order. Snapshots preserve this order. */
   private open = new MapBySendIndex<PendingSend>();
@@ -38,11 +32,10 @@ export class PendingSendLog {
   private oldestOpen = 0;
 
   readonly memory: Rewindable = {
-    mark: (): SendLogMark => ({ sends: this.length, open: this.open.entries() }),
+    mark: () => this.open.copy(),
     rewind: (mark) => {
-      const { sends, open } = mark as SendLogMark;
-      this.open = new MapBySendIndex(sends, open);
-      this.oldestOpen = open[0]?.[0] ?? sends;
+      this.open = (mark as MapBySendIndex<PendingSend>).copy();
+      this.oldestOpen = this.open.lowerBound;
     },
   };
 
@@ -75,7 +68,7 @@ export class PendingSendLog {
 
   /** Returns the pending sends, oldest first. */
   listPending(): Iterable<PendingSend> {
-    return this.open.entries().map(([, open]) => open);
+    return this.open.values();
   }
 
   /** Exempts this send from delivery time checks. */

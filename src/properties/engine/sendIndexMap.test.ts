@@ -3,10 +3,11 @@ import { expect, it } from 'vitest';
 import { RandomStream } from '../../lib/seededRandomStream';
 import { MapBySendIndex } from './sendIndexMap';
 
-it('behaves like a Map for recent and old sends, also after being rebuilt from its entries', () => {
+it('behaves like a Map for recent and old sends, and so do its earlier copies', () => {
   const random = new RandomStream('sendMap');
   const expected = new Map<number, number>();
   let map = new MapBySendIndex<number>();
+  const copies = [];
   for (let round = 0; round < 600; round++) {
     expected.set(map.length, round);
     map.push(round);
@@ -19,7 +20,12 @@ it('behaves like a Map for recent and old sends, also after being rebuilt from i
       expected.set(sent, round);
       map.set(sent, round);
     }
-    if (round % 50 === 49) map = new MapBySendIndex(map.length, map.entries());
+    if (round % 20 === 19) copies.push([map.copy(), [...expected.values()]] as const);
+    if (round % 50 === 49) map = map.copy();
   }
-  expect(map.entries()).toEqual([...expected]);
+  expect(map.values()).toEqual([...expected.values()]);
+  for (let sent = 0; sent < 300; sent++) map.delete(sent);
+  expect(map.lowerBound).toBe(256);
+  expect(map.values()).toEqual([...expected].flatMap(([sent, one]) => (sent < 300 ? [] : one)));
+  for (const [copy, values] of copies) expect(copy.values()).toEqual(values);
 });

@@ -3,63 +3,86 @@
  * self-checks.
  */
 
-/** The ring buffer size, larger than the number of messages in flight in most runs. */
-const WINDOW = 64;
+const PAGE_BITS = 6;
+const PAGE_SIZE = 1 << PAGE_BITS;
+
+interface Page<V> {
+  readonly number: number;
+  readonly values: (V | undefined)[];
+  /** The number of values that have not been deleted, counting those still to be added. */
+  left: number;
+  /** Only the map with this token may change the page in place. */
+  readonly owner: object;
+}
 
 /**
- * A map from message index to value, for entries that are added in order and soon deleted. Recent
- * entries are in a ring buffer, because a `Map` would keep rehashing.
+ * A map from message index to value, for entries that are added in order and soon deleted. Entries
+ * are in pages, because a `Map` would keep rehashing, and copies share the pages that neither changes.
  */
 export class MapBySendIndex<V> {
-  private readonly recent = new Array<V | undefined>(WINDOW).fill(undefined);
-  /** Entries that outlived the ring buffer, in ascending order. */
-  private readonly older = new Map<number, V>();
-
-  /**
-   * @param length the index that `push` uses next
-   * @param entries in ascending order
-   */
-  constructor(
-    public length = 0,
-    entries: readonly (readonly [sent: number, value: V])[] = [],
-  ) {
-    for (const [sent, value] of entries) this.set(sent, value);
-  }
+  /** The index that `push` uses next. */
+  length = 0;
+  /** In ascending order. */
+  private pages = new Map<number, Page<V>>();
+  /** The page that was changed last, which saves most lookups. */
+  private recent: Page<V> | undefined;
+  private owner = {};
 
   get(sent: number): V | undefined {
-    return this.isRecent(sent) ? this.recent[sent % WINDOW] : this.older.get(sent);
+    return this.findPage(sent)?.values[sent % PAGE_SIZE];
   }
 
   push(value: V): void {
-    const slot = this.length % WINDOW;
-    const evicted = this.recent[slot];
-    if (evicted !== undefined) this.older.set(this.length - WINDOW, evicted);
-    this.recent[slot] = value;
-    this.length += 1;
+    this.getOwnPage(this.length).values[this.length++ % PAGE_SIZE] = value;
   }
 
   /** Replaces the value of a send that is already in the map. */
   set(sent: number, value: V): void {
-    if (this.isRecent(sent)) this.recent[sent % WINDOW] = value;
-    else this.older.set(sent, value);
+    this.getOwnPage(sent).values[sent % PAGE_SIZE] = value;
   }
 
   delete(sent: number): void {
-    if (this.isRecent(sent)) this.recent[sent % WINDOW] = undefined;
-    else this.older.delete(sent);
+    if (this.get(sent) === undefined) return;
+    const page = this.getOwnPage(sent);
+    page.values[sent % PAGE_SIZE] = undefined;
+    if (--page.left === 0) this.pages.delete(page.number);
   }
 
-  /** Returns the entries in ascending order of send index. */
-  entries(): [sent: number, value: V][] {
-    const entries = [...this.older];
-    for (let sent = Math.max(0, this.length - WINDOW); sent < this.length; sent++) {
-      const value = this.get(sent);
-      if (value !== undefined) entries.push([sent, value]);
-    }
-    return entries;
+  /** Lists the values in ascending order of send index. */
+  values(): V[] {
+    return [...this.pages.values()].flatMap(({ values }) =>
+      values.filter((one) => one !== undefined),
+    );
   }
 
-  private isRecent(sent: number): boolean {
-    return sent >= 0 && sent < this.length && sent >= this.length - WINDOW;
+  /** No entry has a lower index. */
+  get lowerBound(): number {
+    const [first] = this.pages.keys();
+    return first === undefined ? this.length : first * PAGE_SIZE;
+  }
+
+  copy(): MapBySendIndex<V> {
+    this.owner = {};
+    const copy = new MapBySendIndex<V>();
+    [copy.length, copy.pages] = [this.length, new Map(this.pages)];
+    return copy;
+  }
+
+  private findPage(sent: number): Page<V> | undefined {
+    const number = sent >> PAGE_BITS;
+    return this.recent?.number === number ? this.recent : this.pages.get(number);
+  }
+
+  private getOwnPage(sent: number): Page<V> {
+    const page = this.findPage(sent);
+    if (page?.owner === this.owner) return (this.recent = page);
+    this.recent = {
+      number: sent >> PAGE_BITS,
+      values: page?.values.slice() ?? new Array<V | undefined>(PAGE_SIZE).fill(undefined),
+      left: page?.left ?? PAGE_SIZE,
+      owner: this.owner,
+    };
+    this.pages.set(this.recent.number, this.recent);
+    return this.recent;
   }
 }
