@@ -55,6 +55,9 @@ const MAX_DOUBLING_LENGTH = 65_536;
 /** A burst of events says little about the rest of a run, so a forecast is trusted only this far. */
 const MAX_FORECAST_GROWTH = 16;
 
+const FIRST_LENGTH = 256;
+const BYTES_PER_EVENT_AND_SEND = 46;
+
 function growColumn<C extends Column>(column: C, length: number): C {
   const resized = new (column.constructor as new (n: number) => C)(length);
   resized.set(column as never);
@@ -75,27 +78,30 @@ interface TimerName {
 export class Trace {
   length = 0;
   sends = 0;
-  private time = new Float64Array(1024);
-  private kinds = new Uint8Array(1024);
-  private actors = new Uint8Array(1024);
+  /** The columns start in one buffer, because allocating one for each would dominate a short run. */
+  private readonly firstBuffer = new ArrayBuffer(FIRST_LENGTH * BYTES_PER_EVENT_AND_SEND);
+  private usedBytes = 0;
+  private time = this.createColumn(Float64Array);
+  private kinds = this.createColumn(Uint8Array);
+  private actors = this.createColumn(Uint8Array);
   /**
    * For each event, the index of the message, timer or command that it concerns, or -1 if there is
    * none.
    */
-  private refs = new Int32Array(1024);
-  private notable = new Uint8Array(1024);
-  private firstSend = new Uint32Array(1024);
-  private sendEvent = new Uint32Array(1024);
-  private sendFrom = new Uint8Array(1024);
-  private sendTo = new Uint8Array(1024);
-  private sendType = new Uint8Array(1024);
-  private sendCopy = new Uint8Array(1024);
-  private sendElection = new Uint8Array(1024);
-  private sendRoutine = new Uint8Array(1024);
-  private sendNumber = new Uint32Array(1024);
-  private sendDue = new Float64Array(1024);
-  private sendEnd = new Int32Array(1024);
-  private sendFate = new Uint8Array(1024);
+  private refs = this.createColumn(Int32Array);
+  private notable = this.createColumn(Uint8Array);
+  private firstSend = this.createColumn(Uint32Array);
+  private sendEvent = this.createColumn(Uint32Array);
+  private sendFrom = this.createColumn(Uint8Array);
+  private sendTo = this.createColumn(Uint8Array);
+  private sendType = this.createColumn(Uint8Array);
+  private sendCopy = this.createColumn(Uint8Array);
+  private sendElection = this.createColumn(Uint8Array);
+  private sendRoutine = this.createColumn(Uint8Array);
+  private sendNumber = this.createColumn(Uint32Array);
+  private sendDue = this.createColumn(Float64Array);
+  private sendEnd = this.createColumn(Int32Array);
+  private sendFate = this.createColumn(Uint8Array);
   private readonly types: string[] = [];
   private readonly timers: TimerName[] = [];
   /** Indices into `timers`, by timer key. Few timers share a key. */
@@ -106,6 +112,14 @@ export class Trace {
     private readonly ids: readonly NodeId[],
     private readonly endUs: Micros | null = null,
   ) {}
+
+  private createColumn<C extends Column>(
+    kind: new (buffer: ArrayBuffer, offset: number, length: number) => C,
+  ): C {
+    const column = new kind(this.firstBuffer, this.usedBytes, FIRST_LENGTH);
+    this.usedBytes += column.byteLength;
+    return column;
+  }
 
   /** Extrapolates to the end of the run, so that long columns are not copied again and again. */
   private chooseLength(length: number, nowUs: Micros): number {
