@@ -365,7 +365,16 @@ async function listScreens(scenario: object, visit: (screen: Screen) => void): P
     run.seekEvent(until);
     const caption = formatCaptionText(run, getCurrentCaption(run, false, 'auto')!, say, Infinity);
     const cards = events.map((event) => buildCard(run, event));
-    visit({ run, caption, cards, scene: buildStageScene(run, view, cache) });
+    let scene: StageScene | undefined;
+    visit({
+      run,
+      caption,
+      cards,
+      // Most captions need only the cards.
+      get scene() {
+        return (scene ??= buildStageScene(run, view, cache));
+      },
+    });
   }
 }
 
