@@ -9,7 +9,6 @@ import type { ViteUserConfig } from 'vitest/config';
 import { BROWSER_TARGETS } from './scripts/lib/browserTargets.mjs';
 import { formatHeadersFile, buildPagePolicy } from './scripts/lib/csp.mjs';
 import { createEmbedPlugin } from './scripts/lib/embedBuild.mjs';
-import { listFullTestFiles } from './scripts/lib/fullTestFiles.mjs';
 import { createLicensesPlugin } from './scripts/lib/licenses.mjs';
 import { createPlainExportsPlugin } from './scripts/lib/plainExportsPlugin.mjs';
 import { createPythonPlugin } from './scripts/lib/pythonPlugin.mjs';
@@ -18,6 +17,7 @@ import { BUSY_MACHINE_NODE_FLAGS } from './scripts/lib/project.mjs';
 import { createScormPlugins } from './scripts/lib/scormBuild.mjs';
 import { createServiceWorkerPlugin } from './scripts/lib/serviceWorkerBuild.mjs';
 import { createSingleFilePlugin } from './scripts/lib/singleFileBuild.mjs';
+import { listSkippedTestFiles } from './scripts/lib/skippedTestFiles.mjs';
 import { SlowestFirstSequencer } from './scripts/lib/slowestFirstSequencer.mjs';
 import { parseHeadersFile } from './scripts/lib/staticServer.mjs';
 import { createSiteManifestPlugin } from './scripts/lib/siteManifestBuild.mjs';
@@ -181,7 +181,7 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
   worker: { format: 'es', plugins: () => [createPythonPlugin({ omitsFile: true }), scorm.worker] },
   test: {
     include: ['src/**/*.test.{ts,tsx}', '{bench,scripts}/**/*.test.ts'],
-    exclude: process.env['CONCLAVE_TEST_SET'] === 'quick' ? listFullTestFiles() : [],
+    exclude: listSkippedTestFiles(process.env['CONCLAVE_TEST_SET'] ?? 'all'),
     environment: 'node',
     css: { include: [/\.css\?raw$/] },
     // Test files share two processes and their module cache, so a test must restore any global state that it changes.

@@ -1,5 +1,6 @@
 /** Tests how the test commands count their results. */
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { findOverlookedTestFiles } from './lib/skippedTestFiles.mjs';
 import { runStages } from './lib/testStages.mjs';
 
 it.each([
@@ -11,4 +12,13 @@ it.each([
   onTestFinished(() => log.mockRestore());
   const run = () => Promise.resolve({ code: 1, output: '', counts });
   expect(await runStages([[{ name: 'unit', run }]])).toEqual({ ...counts, failed });
+});
+
+it('reports a file whose slow tests neither command would run', () => {
+  const files = ['src/properties/engine/sendIndexMap.test.ts', 'src/sdk/topology.test.ts'];
+  const results = files.map((file) => ({
+    name: `/project/${file}`,
+    assertionResults: [{ tags: ['full'] }],
+  }));
+  expect(findOverlookedTestFiles(results)).toEqual([files[0]]);
 });

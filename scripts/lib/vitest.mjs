@@ -3,6 +3,7 @@ import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { ensureParallel } from './gnuParallel.mjs';
 import { ROOT, runOnBusyMachine, resolveTool } from './project.mjs';
+import { findOverlookedTestFiles } from './skippedTestFiles.mjs';
 
 const SET_ARGS = {
   quick: ['--tags-filter=!full'],
@@ -33,8 +34,12 @@ export async function runUnitTests(set, files = []) {
     { env: { CONCLAVE_TEST_SET: set } },
   );
   if (!existsSync(report)) return { ...result, code: result.code || 1 };
-  /** @type {{ testResults: { assertionResults: { status: string, tags: string[] }[] }[] }} */
+  /** @type {{ testResults: { name: string, assertionResults: { status: string, tags: string[] }[] }[] }} */
   const { testResults } = JSON.parse(readFileSync(report, 'utf8'));
+  for (const file of findOverlookedTestFiles(testResults)) {
+    result.code ||= 1;
+    result.output += `\n${file} has tests with the tag 'full'. Say so in a comment, with the quotes, or test:full skips the file.`;
+  }
   // Vitest reports the tests of the other set as skipped.
   const tests = testResults
     .flatMap(({ assertionResults }) => assertionResults)

@@ -46,6 +46,7 @@ it('has only coverage goals that the fuzzer reaches', () => {
   );
 });
 
+// This test has the tag 'full'.
 defineCaptionAccuracyTest('has true captions', 2, algorithm);
 
 describe('the example with two kinds of node', () => {

@@ -103,4 +103,5 @@ describe('a run on a topology', () => {
   });
 });
 
+// This test has the tag 'full'.
 defineCaptionAccuracyTest('has true captions on graphs', 6, floodingAlgorithm);
