@@ -55,7 +55,7 @@ export function PresentationBar(): ReactNode {
           <Button
             label={t('button.storyForward')}
             icon={StepForward}
-            onPress={() => void stepForward(app)}
+            onPress={() => stepForward(app)}
           />
         </div>
         {hasTime && (
@@ -97,7 +97,6 @@ function MessageCount(): ReactNode {
   const app = useApp();
   useStore(app.guide);
   useSeenBy();
-  useSessionTick();
   const count = describeMessageCount(app);
   return (
     <p className="present-bar__count" data-tip={count && t('present.countTip')}>

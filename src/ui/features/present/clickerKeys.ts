@@ -5,7 +5,7 @@
 
 /**
  * An action of a presentation remote. `on` advances. `pause` pauses playback, or advances if
- * already paused. `start` is the remote's "start slide show" key. `return` leaves a branch, and
+ * already paused. `start` is the remote's "start slide show" key. `return` ends a detour, and
  * otherwise goes back.
  */
 export type ClickerAction =
@@ -38,22 +38,21 @@ const CLICKER_ACTION_BY_KEY: { readonly [key: string]: ClickerAction } = {
   F5: 'start',
 };
 
-/** Keys that belong to the focused control when the user navigates with Tab. */
+/** When the user navigates with Tab, these keys leave the focus, and all but Backspace belong to its control. */
 const FOCUS_NAVIGATION_KEYS = /^( |Enter|Arrow|Backspace)/;
 
 const KEY_CONSUMER_SELECTOR =
   'input, textarea, select, [contenteditable=true], [role=dialog], [role=menu]';
+
+/** A button clicked with the mouse keeps focus, but clicker keys should not activate it. */
+let isTabbing = false;
 
 /**
  * Listens for clicker keys in this window. If `handler` returns false, the key keeps its normal
  * behavior. Returns a function that removes the listeners.
  */
 export function listenForClickerKeys(handler: (click: ClickerAction) => boolean): () => void {
-  // A button clicked with the mouse keeps focus, but clicker keys should not activate it.
-  let isTabbing = false;
-  const onPointer = (): void => {
-    isTabbing = false;
-  };
+  const onPointer = (): void => void (isTabbing = false);
   const onKey = (event: KeyboardEvent): void => {
     const { key, target, altKey, ctrlKey, metaKey } = event;
     if (key === 'Tab') isTabbing = true;
@@ -65,11 +64,11 @@ export function listenForClickerKeys(handler: (click: ClickerAction) => boolean)
     const isShared = element?.closest('[data-shares-keys]');
     const isSliding = element?.matches('input') && key.startsWith('Arrow');
     if (isShared ? isSliding : element?.closest(KEY_CONSUMER_SELECTOR)) return;
-    if (element !== null && isTabbing && FOCUS_NAVIGATION_KEYS.test(key)) return;
-    if (!handler(click)) return;
+    const isForFocus = element !== null && FOCUS_NAVIGATION_KEYS.test(key);
+    if ((isForFocus && isTabbing && click !== 'return') || !handler(click)) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    if (element instanceof HTMLElement && FOCUS_NAVIGATION_KEYS.test(key)) element.blur();
+    if (isForFocus && !isTabbing && element instanceof HTMLElement) element.blur();
   };
   // Use the capture phase to run before the global shortcuts.
   window.addEventListener('keydown', onKey, true);

@@ -2,7 +2,7 @@
 import type { GuideLayer } from '../../state/context/appContext';
 import { getSeenBy } from '../../state/context/seenBy';
 import { presentationStore } from '../../state/stores/presentationStore';
-import { undoRewind } from './lecturePlace';
+import { returnToPlace } from './lecturePlace';
 import { advancePresentation, stepPresentationBack } from './presentationNavigation';
 import {
   getHeldStatus,
@@ -39,7 +39,7 @@ export const presentationGuide: GuideLayer = (below) => ({
   getFaultRule: (app) => (below.getFaultRule(app) === 'attempt' ? 'attempt' : 'offScript'),
   // The class predicts what a fault will cause.
   afterFault: 'pause',
-  onReturn: undoRewind,
+  onReturn: returnToPlace,
   isProjected: true,
   getSpeed: () => presentationStore.getState().speed,
   chooseLayout: undefined,

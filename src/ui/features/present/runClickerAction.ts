@@ -2,7 +2,8 @@
 import { leaveBranchAtStart, returnFromBranch } from '../../state/actions/branchActions';
 import type { App } from '../../state/context/appContext';
 import { getActiveApp } from '../../state/context/currentMode';
-import { getAskedNode, returnFromStep } from '../why/whyStore';
+import { getAskedNode, returnFromStep, whyStore } from '../why/whyStore';
+import { setSeenBy } from '../../state/context/seenBy';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { selectNode } from '../../state/stores/selectionStore';
 import type { ClickerAction } from './clickerKeys';
@@ -17,13 +18,15 @@ function dismissSelectedNode({ session, stores }: App): void {
     selectNode(stores.selection, null);
 }
 
-/** Returns false if neither What if? nor a node's answer is in front of the lecture. */
-function closeAnswers(app: App): boolean {
+/** One press ends them all. Returns false if there was none. */
+function endDetours(app: App): boolean {
   const hasPanel = pageStore.getState().dialog === 'whatIf';
-  const hasAnswer = getAskedNode(app) !== null;
+  const hasAnswer = returnFromStep(app) || getAskedNode(app) !== null;
   if (hasPanel) pageStore.setState({ dialog: null });
-  if (hasAnswer) selectNode(app.stores.selection, null);
-  return hasPanel || hasAnswer;
+  if (hasAnswer) setSeenBy(app, undefined);
+  whyStore.setState({ question: null });
+  dismissSelectedNode(app);
+  return returnFromBranch(app) || returnFromSeek() || hasPanel || hasAnswer;
 }
 
 export function runClickerAction(app: App, click: ClickerAction): void {
@@ -33,12 +36,11 @@ export function runClickerAction(app: App, click: ClickerAction): void {
   // The notes window already presents while this one does not.
   const guide = shown.isProjected || shown.coversInspector ? shown : presentationGuide(shown);
   if (click === 'faster' || click === 'slower') return changePresentationSpeed(click);
-  // Any key of the remote leads back from the step that explains a role.
-  const isMove = click !== 'start' && click !== 'dark';
-  if (isMove && returnFromStep(app)) return void clearBlackScreen();
-  if (click === 'start' || (click === 'return' && returnFromBranch(app))) return;
+  if (click === 'start') return;
   if (click === 'dark') return toggleBlackScreen(app);
-  if (clearBlackScreen() || (click === 'return' && (closeAnswers(app) || returnFromSeek()))) return;
+  const wasDark = clearBlackScreen();
+  // Any key of the remote leads back from the step that explains a role.
+  if ((click === 'return' ? endDetours(app) : returnFromStep(app)) || wasDark) return;
   dismissSelectedNode(app);
   if (click === 'back' || click === 'return') {
     if (leaveBranchAtStart(app)) offerRedo(getActiveApp(app));

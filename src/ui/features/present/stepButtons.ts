@@ -13,7 +13,7 @@ import { presentationStore } from '../../state/stores/presentationStore';
 import { goToLessonScene } from '../lesson/control/lessonController';
 import { updateLessonProgress } from '../lesson/control/sceneProgress';
 import { waitForSceneOpen } from '../lesson/control/waitForSceneOpen';
-import { recordAdvance } from './lecturePlace';
+import { takeDetour } from './lecturePlace';
 import { getPendingPresentationStep } from './presentationNavigation';
 import { runClickerAction } from './runClickerAction';
 import { findStopAhead, findStopBehind, playTo, seekToStop } from './stopNavigation';
@@ -44,12 +44,11 @@ function playOneStep(app: App): boolean {
   const end = active ? active.run?.until : findStopAhead(app);
   if (!end || end.event <= session.playhead.event) return false;
   session.computeTo(end.us, Infinity);
-  recordAdvance(app);
   playTo(app, findStepWithin(app, 1, end.event) ?? end, () => updateLessonProgress(app));
   return true;
 }
 
-export async function stepForward(app: App): Promise<void> {
+async function moveForward(app: App): Promise<void> {
   if (!hasStepsBetweenStops(app)) return runClickerAction(app, 'on');
   if (playOneStep(app)) return;
   const { active } = getLessonStore(app).getState();
@@ -61,10 +60,11 @@ export async function stepForward(app: App): Promise<void> {
   await waitForSceneOpen(app);
   const shown = getActiveApp(app);
   // A scene that only adds a text to the picture has no step to play.
-  if (getPendingPresentationStep(shown) === 'play') await stepForward(shown);
+  if (getPendingPresentationStep(shown) === 'play')
+    takeDetour(shown, 0, () => void moveForward(shown));
 }
 
-export function stepBack(app: App): void {
+function moveBack(app: App): void {
   const { active } = getLessonStore(app).getState();
   const start = active ? active.run?.from : findStopBehind(app);
   const step = start && hasStepsBetweenStops(app) && findStepWithin(app, -1, start.event);
@@ -72,3 +72,6 @@ export function stepBack(app: App): void {
   seekToStop(app.session, step);
   app.controls.pause();
 }
+
+export const stepForward = (app: App): void => takeDetour(app, 1, () => void moveForward(app));
+export const stepBack = (app: App): void => takeDetour(app, 0, () => moveBack(app));
