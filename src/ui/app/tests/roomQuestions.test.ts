@@ -3,7 +3,7 @@
  *
  * @module-tag full
  */
-import { afterEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { selectFigureContent } from '../../../drawing/step-figure/selectFigureContent';
 import { presentationModeTexts } from '../../../i18n/en/teach/presentationMode';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
@@ -16,18 +16,22 @@ import { describeMessageCount } from '../../features/present/describeMessageCoun
 import { forgetPlace, rememberPlace } from '../../features/present/lecturePlace';
 import { setPresenting } from '../../features/present/presentationGuide';
 import { runPresenterFaultAction } from '../../features/present/presenterFaultActions';
+import {
+  restorePresentation,
+  savePresentationOnPageHide,
+} from '../../features/present/restoreAfterReload';
 import { runClickerAction } from '../../features/present/runClickerAction';
 import { stepBack, stepForward } from '../../features/present/stepButtons';
-import { getAskedNode, whyStore } from '../../features/why/whyStore';
+import { getAskedNode, showStep, whyStore } from '../../features/why/whyStore';
 import { openExampleScenario } from '../../state/catalog/openExampleScenario';
 import { exampleScenarios } from '../../state/catalog/scenarios.precomputed';
 import type { App } from '../../state/context/appContext';
 import { getActiveApp } from '../../state/context/currentMode';
 import { getFigureSubject } from '../../state/context/figureSubject';
-import { setSeenBy } from '../../state/context/seenBy';
+import { getSeenBy, setSeenBy } from '../../state/context/seenBy';
 import { pageStore } from '../../state/stores/globalUiStore';
 import { getLessonStore } from '../../state/stores/lessonStore';
-import { presentationStore } from '../../state/stores/presentationStore';
+import { isPresenting, presentationStore } from '../../state/stores/presentationStore';
 import { selectNode } from '../../state/stores/selectionStore';
 import { initPageTranslations } from '../startup/i18nSetup';
 import type { Tab } from '../testing/appInFakeBrowser';
@@ -174,11 +178,77 @@ it('closes What if? or the answer about a node with Backspace, and keeps its pla
   pageStore.setState({ dialog: 'whatIf' });
   await press(tab, 'return');
   expect([pageStore.getState().dialog, getPlace()]).toEqual([null, place]);
-  selectNode(app.stores.selection, 'n2');
-  const { playhead, revision } = app.session;
-  whyStore.setState({ question: { app, node: 'n2', playhead, revision } });
+  askAboutN2(app);
   await press(tab, 'return');
   expect([getAskedNode(app), getPlace()]).toEqual([null, place]);
+});
+
+function askAboutN2(app: App): void {
+  selectNode(app.stores.selection, 'n2');
+  const { playhead, revision } = app.session;
+  whyStore.setState({ question: { app, node: 'n2', playhead, revision, seenBy: getSeenBy(app) } });
+}
+
+const getScene = ({ app }: Tab): number => getLessonStore(app).getState().active!.at;
+
+it('ends any detours with one press of Backspace', async () => {
+  const tab = await presentScene('Higher nodes take over');
+  const getPlace = () => [
+    getScene(tab),
+    tab.app.session.playhead,
+    getSeenBy(tab.app),
+    getAskedNode(tab.app),
+  ];
+  const detours: Record<string, ((app: App) => unknown)[]> = {
+    'a step back': [stepBack],
+    'steps back over a scene': [stepBack, stepBack, stepBack],
+    'steps over two scenes': Array.from({ length: 6 }, () => stepForward),
+    'a step and a fault': [stepForward, (app) => runPresenterFaultAction(app, 'cut')],
+    'a step and an answer': [stepBack, askAboutN2],
+    'the step of an answer': [stepForward, askAboutN2, (app) => showStep(app, 'n2', 0)],
+    'See as': [(app) => setSeenBy(app, 'n2'), askAboutN2],
+  };
+  // The remote sets the place, also by going back.
+  await press(tab, 'on');
+  await press(tab, 'back');
+  const place = getPlace();
+  for (const [name, actions] of Object.entries(detours)) {
+    for (const action of actions) await perform(tab, action);
+    expect(isInBranch(tab) || getPlace(), name).not.toEqual(place);
+    await press(tab, 'return');
+    expect([isInBranch(tab), getPlace()], name).toEqual([false, place]);
+  }
+});
+
+it('keeps up with a lecturer who presents with the step button alone', async () => {
+  const tab = await presentScene('Ask the higher nodes');
+  for (let left = 12; left > 0; left--) await perform(tab, stepForward);
+  const before = describeShown(tab);
+  runPresenterFaultAction(tab.app, 'cut');
+  expect(isInBranch(tab)).toBe(true);
+  await press(tab, 'return');
+  expect(describeShown(tab)).toEqual(before);
+});
+
+it('opens the scene that is typed into the URL, also if the page reloads', async () => {
+  const tab = await presentScene('All nodes agree');
+  await tab.goTo('#lecture=five-ways-2&scene=3');
+  expect([getScene(tab), isPresenting()]).toEqual([2, true]);
+  savePresentationOnPageHide(tab.app);
+  const reloaded = await tab.load('#lecture=five-ways-2&scene=1');
+  const entries = [{ type: 'reload' } as PerformanceNavigationTiming];
+  vi.spyOn(performance, 'getEntriesByType').mockReturnValue(entries);
+  setPresenting(false);
+  await Promise.all([restorePresentation(reloaded.app), settle()]);
+  expect([getScene(reloaded), isPresenting()]).toEqual([0, true]);
+});
+
+it('keeps a panel that opens while the presentation is still loading', async () => {
+  const { app } = await openTab();
+  app.modes.togglePresentation(app);
+  pageStore.setState({ dialog: 'whatIf' });
+  await settle();
+  expect([isPresenting(), pageStore.getState().dialog]).toEqual([true, 'whatIf']);
 });
 
 it('lets go of a selected node at the next press', async () => {

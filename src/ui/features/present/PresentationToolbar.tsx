@@ -49,7 +49,6 @@ export function togglePresentationMode(app: App): void {
   // The steps of a counterexample are what is presented. In a lesson, they would cover the scene.
   const keepsSteps = stores.view.getState().panel === 'violation' && !guide.getState().ownsRun;
   if (!keepsSteps) stores.view.setState({ panel: null });
-  if (present) pageStore.setState({ dialog: null });
   setPresenting(present);
   void (present ? enterFullscreen() : exitFullscreen());
 }

@@ -1,5 +1,6 @@
 /** Entry points for presentation mode and the presenter's notes, which load on first use. */
 import { createLazyComponent } from '../../components/createLazyComponent';
+import { pageStore } from '../../state/stores/globalUiStore';
 import { notifyLoadFailed } from '../../state/stores/noticeStore';
 import type { App } from '../../state/context/appContext';
 import { openNotesWindow } from './notesWindow';
@@ -20,6 +21,8 @@ function withPresentationModule(
 
 export function loadAndTogglePresentationMode(app: App): void {
   const present = isPresenting();
+  // A panel that the user opens while the presentation loads must stay.
+  if (!present) pageStore.setState({ dialog: null });
   void withPresentationModule(async ({ togglePresentationMode }) => {
     // The toolbar handles the clicker, so it must be there from the first frame.
     await LazyPresentationToolbar.preload();

@@ -76,16 +76,17 @@ export async function restorePresentation({ router }: App): Promise<void> {
     // A lecture may leave out scenes that its steps continue, so only its URL can rebuild it.
     const { active } = getLessonStore(app).getState();
     const fromUrl = active && getLessonAsWritten(active);
-    const read =
-      fromUrl && JSON.stringify(fromUrl.lesson) === lesson.text
-        ? ({ ok: true, value: fromUrl } as const)
-        : await readLessonText(lesson.text);
+    const isSame = fromUrl && JSON.stringify(fromUrl.lesson) === lesson.text;
+    const read = isSame
+      ? ({ ok: true, value: fromUrl } as const)
+      : await readLessonText(lesson.text);
     if (read.ok) {
       const opened = app.mode.getState();
       if (isLessonMode(opened)) setLessonLocation(read.value, opened);
       if (lesson.instance)
         await openLessonInstance(app, { ...lesson.instance, template: read.value }, lesson);
-      else openLesson(app, read.value, lesson.id, lesson.at, lesson);
+      // The user may have typed another scene into the URL.
+      else openLesson(app, read.value, lesson.id, isSame ? active.at : lesson.at, lesson);
     }
   }
   await waitForSceneOpen(app);
