@@ -31,6 +31,7 @@ const STILL_ELEMENTS = [
   '.page__actions',
   '.page__actions .faults',
   '.scorm-bar .note',
+  '.side-panel',
   '.topic__more',
   '.worksheet__problem',
   '.writing__mark',

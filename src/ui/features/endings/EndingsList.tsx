@@ -5,6 +5,7 @@ import { useEffect, useId, useRef } from 'react';
 import { useTranslation } from 'react-i18next';
 import { endingsTexts } from '../../../i18n/en/endings';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
+import type { Ending } from './findEndings';
 import { MAX_RUNS, getHarm } from './findEndings';
 import { Button } from '../../components/Button';
 import { useApp } from '../../state/context/appContext';
@@ -34,53 +35,34 @@ function Notes({ sweep: { rows, counts, original } }: { readonly sweep: Sweep })
   return <p className="endings__note">{notes.filter(Boolean).join(' ')}</p>;
 }
 
-function Rows({ sweep }: { readonly sweep: Sweep }): ReactNode {
+/** Without an `ending`, the row is the original run. */
+function Row({ sweep, ending }: { readonly sweep: Sweep; readonly ending?: Ending }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const { original, rows } = sweep;
   const chosen = findChoice(app.session)?.ending;
+  const trial = ending?.trial ?? sweep.original;
+  const count = (ending?.messages.length ?? 0) - 1;
   return (
-    <ul className="endings__rows">
-      <li>
-        <button
-          type="button"
-          className="endings__row"
-          data-original
-          aria-current={chosen === undefined}
-          onClick={() => restoreOriginal(app)}
-        >
-          {chosen && <ArrowLeft size="1.1em" aria-hidden />}
-          <span className="endings__cause">
-            {t(chosen ? 'endings.back' : 'endings.original')}
-            <span className="visually-hidden">. </span>
-          </span>
-          <EndingBar trial={original} endings={sweep} />
-          <EndingResult trial={original} harm={getHarm(original, original)} />
-        </button>
-      </li>
-      {rows.map((ending, at) => (
-        <li key={getLetter(at)}>
-          <button
-            type="button"
-            className="endings__row"
-            data-alarm={isAlarming(ending) || undefined}
-            aria-current={ending === chosen}
-            onClick={() => chooseEnding(app, sweep, ending)}
-          >
-            <b className="endings__letter">{getLetter(at)}</b>{' '}
-            <span className="endings__cause">
-              <TextWithNames text={ending.cause} />{' '}
-              {ending.messages.length > 1 && (
-                <small>{t('endings.similar', { count: ending.messages.length - 1 })}</small>
-              )}
-              <span className="visually-hidden">. </span>
-            </span>
-            <EndingBar trial={ending.trial} endings={sweep} />
-            <EndingResult trial={ending.trial} harm={ending.harm} />
-          </button>
-        </li>
-      ))}
-    </ul>
+    <li>
+      <button
+        type="button"
+        className="endings__row"
+        data-original={!ending || undefined}
+        data-alarm={(ending && isAlarming(ending)) || undefined}
+        aria-current={ending === chosen}
+        onClick={() => (ending ? chooseEnding(app, sweep, ending) : restoreOriginal(app))}
+      >
+        {!ending && chosen && <ArrowLeft size="1.1em" aria-hidden />}
+        {ending && <b className="endings__letter">{getLetter(sweep.rows.indexOf(ending))}</b>}{' '}
+        <span className="endings__cause">
+          <TextWithNames text={ending?.cause ?? t(chosen ? 'endings.back' : 'endings.original')} />{' '}
+          {count > 0 && <small>{t('endings.similar', { count })}</small>}
+          <span className="visually-hidden">. </span>
+        </span>
+        <EndingBar trial={trial} endings={sweep} />
+        <EndingResult trial={trial} harm={ending?.harm ?? getHarm(trial, trial)} />
+      </button>
+    </li>
   );
 }
 
@@ -113,7 +95,14 @@ export function EndingsList({ onClose }: { readonly onClose?: () => void }): Rea
         </p>
         {onClose && <Button label={t('endings.close')} icon={X} iconSize={16} onPress={onClose} />}
       </header>
-      {sweep && <Rows sweep={sweep} />}
+      {sweep && (
+        <ul className="endings__rows">
+          <Row sweep={sweep} />
+          {sweep.rows.map((ending, at) => (
+            <Row key={at} sweep={sweep} ending={ending} />
+          ))}
+        </ul>
+      )}
       {sweep && <Notes sweep={sweep} />}
     </section>
   );
