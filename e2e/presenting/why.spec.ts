@@ -1,5 +1,7 @@
 /** Tests Why?: a selected node's answer, the step behind it, and the way back. */
-import { getBox } from '../support/geometry';
+import { ConclavePage } from '../support/conclavePageObject';
+import { getBottom, getBox, getOverflow } from '../support/geometry';
+import { tabTo } from '../support/keyboardFocus';
 import { LessonPage } from '../support/lessonPageObject';
 import { openRun } from '../support/openRun';
 import { expect, FULL, test } from '../support/playwrightFixtures';
@@ -19,7 +21,7 @@ test(
     await conclave.expectPlaying(false);
     const box = await getBox(conclave.stage);
     await conclave.node('n2').click();
-    for (const key of ['Backspace', 'PageDown']) {
+    for (const key of ['PageDown', 'Backspace']) {
       await expect(conclave.caption).toContainText(
         'n2 follows n4. It started an election, but got OK',
       );
@@ -31,8 +33,44 @@ test(
       await conclave.expectLeader('n4');
       await expect(lesson.title).toHaveText('All nodes agree');
     }
+    await expect(page.locator('.why')).toHaveCount(0);
   },
 );
+
+test('a projector has room for an answer and for all endings', FULL, async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.goto('./#lecture=five-ways-2&scene=50');
+  const conclave = new ConclavePage(page);
+  const presentation = new PresentationPage(conclave);
+  await expect(new LessonPage(conclave).title).toHaveText('The rules of Chubby voting');
+  await presentation.enter();
+  await conclave.node('n4').click();
+  await expect(conclave.caption).toContainText('promised not to vote');
+  const answer = await getBox(page.locator('.why'));
+  for (const above of [conclave.stage, conclave.toolbar('n4')])
+    expect(getBottom(await getBox(above))).toBeLessThanOrEqual(answer.y + 1);
+
+  await test.step('Ring has the longest list', async () => {
+    await page.goto('./#lecture=five-ways-2&scene=24');
+    await expect(conclave.node('80')).toBeVisible();
+    await page.keyboard.press('i');
+    await conclave.button('One more fault').click();
+    await page.getByRole('button', { name: /^A .* is lost/ }).click();
+    await expect(page.getByRole('button', { name: /^Back to the original run/ })).toBeVisible();
+    expect((await getOverflow(page.locator('.side-panel > .dialog__body'))).y).toBe(0);
+  });
+
+  await test.step('Backspace returns from a step that the keyboard has taken', async () => {
+    await page.keyboard.press('Backspace');
+    await expect(conclave.dialog).toHaveCount(0);
+    const time = await conclave.clock.innerText();
+    await tabTo(conclave.button('Previous step'));
+    await page.keyboard.press('Enter');
+    await expect(conclave.clock).not.toHaveText(time, { useInnerText: true });
+    await page.keyboard.press('Backspace');
+    await expect(conclave.clock).toHaveText(time, { useInnerText: true });
+  });
+});
 
 test('an answer keeps the focus, and ends when the run moves', FULL, async ({ page }) => {
   const conclave = await openRun(page, '#scenario=raft/split-vote');
@@ -50,8 +88,10 @@ test('an answer keeps the focus, and ends when the run moves', FULL, async ({ pa
   await expect(conclave.caption).toHaveText(answer);
   await conclave.button('See as n3').press('Enter');
   await expect(conclave.caption).toHaveText('n3 follows n5. The run started that way.');
+  await expect(conclave.button('Show the whole cluster')).toBeFocused();
   await page.keyboard.press('PageDown');
   await expect(conclave.caption).toContainText('What n3 knows');
+  await expect(page.locator('.caption')).toBeFocused();
 });
 
 test('a lesson on a phone answers, but not while a question is open', FULL, async ({ page }) => {
@@ -60,7 +100,12 @@ test('a lesson on a phone answers, but not while a question is open', FULL, asyn
   const lesson = new LessonPage(conclave);
   await lesson.goToScene('All nodes agree');
   await conclave.expectLeader('n4');
-  await conclave.node('n2').click();
+  await conclave.node('n3').click();
+  await expect(conclave.caption).toContainText('n3 follows n4');
+  const answer = await getBox(page.locator('.why'));
+  for (const above of [conclave.stage, conclave.toolbar('n3')])
+    expect(getBottom(await getBox(above))).toBeLessThanOrEqual(answer.y + 1);
+  expect(getBottom(answer)).toBeLessThanOrEqual((await getBox(lesson.title)).y);
   await conclave.button('Show that step').click();
   await conclave.button('Return').click();
   await lesson.goToScene('Restart of the highest node');

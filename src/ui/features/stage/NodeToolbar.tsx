@@ -46,8 +46,6 @@ const LAYOUTS = [
   { name: 'is-row', handicap: 60 },
   { name: 'is-icons', handicap: 160 },
 ] as const;
-/** In a narrow cluster view, the toolbar may overlap the legend below by this many px. */
-const BELOW_PX = 48;
 const NARROW_PX = 560;
 const MARGINS_PX = 24;
 
@@ -63,11 +61,9 @@ function positionToolbar(
   const anchor = createNodePopoverAnchor(scene, id);
   const narrow = width < NARROW_PX;
   const frame = bar.closest('.stage-frame')!.getBoundingClientRect();
-  const roomBelow = ((window.innerHeight - frame.bottom) * scene.height) / frame.height;
-  const bounds = {
-    width,
-    height: scene.height + (narrow ? Math.min(BELOW_PX, Math.max(0, roomBelow)) : 0),
-  };
+  // In a narrow cluster view, the toolbar may cover the legend, but never the caption below it.
+  const { bottom } = narrow ? bar.closest('.stage')!.getBoundingClientRect() : frame;
+  const bounds = { width, height: (scene.height * (bottom - frame.top)) / frame.height };
   let best: (PopoverPosition & { readonly name: string }) | null = null;
   // An audience has to read what the presenter chooses. On a phone, the icons have labels.
   const needsLabels = isProjected && !isSmallPage();

@@ -1,7 +1,7 @@
 /** Says why a node is in its role, in the caption and in the Node tab, and shows the step behind it. */
 import i18next from 'i18next';
 import { CornerUpLeft, Eye, StepBack } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { canSeeAs } from '../../../drawing/node-view/canSeeAs';
@@ -50,22 +50,20 @@ function readAnswer(app: App, node: NodeId | null): Answer | null {
   const step = session.step(event);
   if (seenBy !== undefined && step.node !== seenBy) return null;
   const [rule] = explainStep(session, step).flatMap((one) => ('plain' in one ? one.plain : []));
-  return {
-    text: `${formatRow(describeRow(session, { events: [event] }, { hasReasons: !rule, capitals: 1 }))}.`,
-    rule,
-  };
+  const row = describeRow(session, { events: [event] }, { hasReasons: !rule, capitals: 1 });
+  return { text: `${formatRow(row)}.`, rule };
 }
 
 function Links({ answer: { node, event } }: { readonly answer: Answer }): ReactNode {
   const { t } = useTranslation();
   const app = useApp();
-  const offersView = useSeenBy() === undefined && canSeeAs(app.session, node);
-  const askUnderView = (): void => {
+  const seenBy = useSeenBy() === undefined ? node : undefined;
+  const switchView = (): void => {
     const { playhead, revision } = app.session;
-    setSeenBy(app, node);
-    askWhy({ app, node: node!, playhead, revision, seenBy: node });
+    setSeenBy(app, seenBy);
+    askWhy({ app, node: node!, playhead, revision, seenBy });
   };
-  // One button leads there and back, so that it keeps the focus.
+  // Each button leads there and back, so that it keeps the focus.
   const way =
     node === undefined
       ? { icon: CornerUpLeft, children: t('why.back'), onPress: () => void returnFromStep(app) }
@@ -77,25 +75,25 @@ function Links({ answer: { node, event } }: { readonly answer: Answer }): ReactN
   return (
     <div className="why__links">
       {way && <Button variant="link" {...way} />}
-      {offersView && (
-        <Button variant="link" icon={Eye} onPress={askUnderView}>
-          {t('why.seeAs', { node })}
+      {canSeeAs(app.session, node) && (
+        <Button variant="link" icon={Eye} onPress={switchView}>
+          {seenBy ? t('why.seeAs', { node }) : t('stage.seeAll')}
         </Button>
       )}
     </div>
   );
 }
 
-function AnswerView({
-  answer,
-  place,
-}: {
-  readonly answer: Answer;
-  readonly place: 'caption' | 'panel';
-}): ReactNode {
+/** When the answer ends, its links would drop the focus to the start of the page. */
+const keepFocusNearby = (links: HTMLElement) => (): void => {
+  if (links.contains(document.activeElement)) links.closest<HTMLElement>('[tabindex]')?.focus();
+};
+
+function AnswerView({ answer, place }: { answer: Answer; place: 'caption' | 'panel' }): ReactNode {
   useLayoutFlag('why', place === 'caption');
+  const style = { '--length': answer.text.length + (answer.rule?.text.length ?? 0) };
   return (
-    <div className={`why why--${place}`} data-has-node={answer.node !== undefined}>
+    <div ref={keepFocusNearby} className={`why why--${place}`} style={style as CSSProperties}>
       <p dir="auto" data-caption={place === 'caption' || undefined}>
         <GlossaryText text={answer.text} hasBoldNodes />
       </p>
