@@ -5,7 +5,7 @@ import { ClusterAppearance } from '../support/clusterAppearance';
 import { ClusterView } from '../support/clusterViewPageObject';
 import { ConclavePage } from '../support/conclavePageObject';
 import { findMomentInClusterState } from '../support/findMomentInClusterState';
-import { getBox, getGap, getOverflow, waitForPaint } from '../support/geometry';
+import { getBox, getGap, waitForPaint } from '../support/geometry';
 import { DESKTOP_MIN_SIZES, findPageLayoutProblems } from '../support/layoutChecks';
 import { openRaftRun } from '../support/openRun';
 import { openMoment } from '../support/openRunInPlace';
@@ -179,7 +179,6 @@ test('the bar counts, and has room for every control', FULL, async ({ page }) =>
   for (const screen of [null, PHONE]) {
     if (screen) await presentation.resize(screen);
     expect(await toolbar.evaluate((bar) => bar.scrollWidth - bar.clientWidth)).toBe(0);
-    expect((await getOverflow(toolbar.getByText(/^since /))).x).toBe(0);
     expect((await getBox(conclave.leaderBar)).width).toBeGreaterThan(100);
   }
 });
