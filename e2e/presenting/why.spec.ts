@@ -70,6 +70,23 @@ test('a projector has room for an answer and for all endings', FULL, async ({ pa
     await page.keyboard.press('Backspace');
     await expect(conclave.clock).toHaveText(time, { useInnerText: true });
   });
+
+  await test.step('and from What if? over a comparison', async () => {
+    await presentation.choose('Compare');
+    await page.getByRole('button', { name: /^Compare Ring/ }).click();
+    await expect(conclave.dialog).toHaveCount(0);
+    await conclave.button('What if?').click();
+    await conclave.button('One more fault').press('Backspace');
+    await expect(new LessonPage(conclave).title).toHaveText('Back at the initiator');
+  });
+
+  await test.step('the count names a numbered node in full', async () => {
+    await page.goto('./#lecture=five-ways-2&scene=38');
+    const since = presentation.toolbar.getByText('since node 80 crashed');
+    await expect(since).toBeVisible();
+    await presentation.resize({ width: 1024, height: 768 });
+    expect((await getOverflow(since)).x).toBe(0);
+  });
 });
 
 test('an answer keeps the focus, and ends when the run moves', FULL, async ({ page }) => {

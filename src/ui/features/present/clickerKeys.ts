@@ -2,6 +2,7 @@
  * Maps the keys that presentation clickers and keyboards send to next, back, speed and black screen.
  * They work in both the audience window and the presenter's window.
  */
+import { pageStore } from '../../state/stores/globalUiStore';
 
 /**
  * An action of a presentation remote. `on` advances. `pause` pauses playback, or advances if
@@ -60,8 +61,9 @@ export function listenForClickerKeys(handler: (click: ClickerAction) => boolean)
     if (click === undefined || altKey || ctrlKey || metaKey || event.defaultPrevented) return;
     if (event.shiftKey && key !== 'F5' && click !== 'faster') return;
     const element = target instanceof Element && target !== document.body ? target : null;
-    // Such a panel keeps only the arrow keys of its sliders.
-    const isShared = element?.closest('[data-shares-keys]');
+    // Such a panel keeps only the arrow keys of its sliders. Over a comparison, What if? is modal.
+    const leavesWhatIf = click === 'return' && pageStore.getState().dialog === 'whatIf';
+    const isShared = leavesWhatIf || element?.closest('[data-shares-keys]');
     const isSliding = element?.matches('input') && key.startsWith('Arrow');
     if (isShared ? isSliding : element?.closest(KEY_CONSUMER_SELECTOR)) return;
     const isForFocus = element !== null && FOCUS_NAVIGATION_KEYS.test(key);
