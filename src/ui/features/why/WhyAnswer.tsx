@@ -85,8 +85,8 @@ function Links({ answer: { node, event } }: { readonly answer: Answer }): ReactN
 }
 
 /** When the answer ends, its links would drop the focus to the start of the page. */
-const keepFocusNearby = (links: HTMLElement) => (): void => {
-  if (links.contains(document.activeElement)) links.closest<HTMLElement>('[tabindex]')?.focus();
+const keepFocusNearby = (answer: HTMLElement | null) => (): void => {
+  if (answer?.contains(document.activeElement)) answer.closest<HTMLElement>('[tabindex]')?.focus();
 };
 
 function AnswerView({ answer, place }: { answer: Answer; place: 'caption' | 'panel' }): ReactNode {
