@@ -78,6 +78,21 @@ function countVotes(t: Truth, type: string): number {
 const isMajority = ({ run }: Truth, count: number): boolean =>
   2 * count > run.world.candidates.length;
 
+function wasRefusedForLog(t: Truth, type: string): boolean {
+  const { log } = (t.step.before as RaftState).stable;
+  const { lastLogTerm, lastLogIndex } = t.step.message!;
+  const lead = getLastTerm(log) - Number(lastLogTerm) || getLastIndex(log) - Number(lastLogIndex);
+  return (
+    t.step.node === t.named &&
+    t.step.from === t.node.id &&
+    t.step.message!.type === type &&
+    lead > 0 &&
+    listSent(t, `${type}Reply`).some(({ message }) => message['granted'] === false)
+  );
+}
+
+const runsInTerm = (t: Truth): boolean => t.node.role === 'candidate' && t.a === termOf(t.node);
+
 const ROLES: readonly (readonly [RegExp, Claim])[] = [
   [/is down/, (t) => !t.node.up],
   [/is paused/, (t) => t.node.paused],
@@ -85,6 +100,8 @@ const ROLES: readonly (readonly [RegExp, Claim])[] = [
   [/leads, and so does/, (t) => leads(t.node) && leads(t.run.world.node(t.named))],
   [/follows/, (t) => t.node.belief.leader === t.named],
   [/is a candidate/, (t) => ['candidate', 'electing', 'running'].includes(t.node.role)],
+  [/is a pre-candidate/, (t) => t.node.role === 'precandidate'],
+  [/is an initiator/, (t) => t.node.role === 'running'],
   [/knows no/, (t) => t.node.up && t.node.belief.leader === null],
   [/has the role/, (t) => !t.node.candidate],
 ];
@@ -143,6 +160,14 @@ const CAUSES: readonly (readonly [RegExp, Claim])[] = [
   ],
   [/has the highest ID/, (t) => won(t) && listHigher(t).length === 0],
   [
+    /^It suspected/,
+    (t) =>
+      fired(t, 'pingWait') &&
+      won(t) &&
+      t.was.belief.leader === t.named &&
+      listHigher(t).join() === t.named,
+  ],
+  [
     /got no OK in time/,
     (t) =>
       fired(t, 'okWait') &&
@@ -170,6 +195,18 @@ const CAUSES: readonly (readonly [RegExp, Claim])[] = [
   [
     /came back around/,
     (t) => got(t, 'ELECTION') && t.step.message!['id'] === t.node.priority && won(t),
+  ],
+  [
+    /ELECTION came back with/,
+    (t) =>
+      got(t, 'ELECTION') &&
+      t.step.message!['initiator'] === t.node.id &&
+      t.step.message!['id'] === t.a &&
+      rank(t, t.node.belief.leader!) === t.a,
+  ],
+  [
+    /went around the ring/,
+    (t) => got(t, 'ELECTED') && t.step.message!['id'] === t.node.priority && won(t),
   ],
   [/got ELECTED/, (t) => gotFromNamed(t, 'ELECTED') && rank(t, t.node.belief.leader!) === t.a],
   [
@@ -205,6 +242,17 @@ const CAUSES: readonly (readonly [RegExp, Claim])[] = [
   ],
 
   [
+    /got ACKs for epoch/,
+    (t) => {
+      const acks = listReceived(t, 0, t.step.event.number + 1).filter(
+        ({ type, index }) => type === 'ACK' && t.run.message(index)['epoch'] === t.a,
+      );
+      const count = new Set([t.node.id, ...acks.map(({ from }) => from)]).size;
+      return won(t) && t.node.belief.attempt === t.a && isMajority(t, count);
+    },
+  ],
+
+  [
     /voted for \w+ in ballot/,
     (t) =>
       gotFromNamed(t, 'VOTE_REQ') &&
@@ -236,21 +284,10 @@ const CAUSES: readonly (readonly [RegExp, Claim])[] = [
   ],
 
   [
-    /was refused by/,
-    (t) => {
-      const { log } = (t.step.before as RaftState).stable;
-      const { lastLogTerm, lastLogIndex } = t.step.message!;
-      const lead =
-        getLastTerm(log) - Number(lastLogTerm) || getLastIndex(log) - Number(lastLogIndex);
-      return (
-        t.step.node === t.named &&
-        t.step.from === t.node.id &&
-        t.step.message!['term'] === t.a &&
-        lead > 0 &&
-        listSent(t, 'RequestVoteReply').some(({ message }) => message['granted'] === false)
-      );
-    },
+    /ran in term \d+, but was refused/,
+    (t) => wasRefusedForLog(t, 'RequestVote') && t.step.message!['term'] === t.a,
   ],
+  [/pre-votes, but was refused/, (t) => wasRefusedForLog(t, 'PreVote')],
   [/led until \w+ asked/, (t) => leads(t.was) && votedInThisTerm(t)],
   [/and then voted for/, (t) => t.was.role === 'candidate' && votedInThisTerm(t)],
   [
@@ -288,9 +325,31 @@ const CAUSES: readonly (readonly [RegExp, Claim])[] = [
     (t) => gotFromNamed(t, 'AppendEntries') && listAttempts(t).some(({ key }) => key === t.a),
   ],
   [/had already won/, (t) => gotFromNamed(t, 'AppendEntries') && t.step.message!['term'] === t.a],
+  [/^It timed out/, (t) => fired(t, 'election') && runsInTerm(t)],
   [
-    /^It timed out/,
-    (t) => fired(t, 'election') && t.node.role === 'candidate' && t.a === termOf(t.node),
+    /won a pre-vote/,
+    (t) => {
+      const grants = listReceived(t, 0, t.step.event.number + 1).filter(({ type, index }) => {
+        const { term, granted: isGranted } = t.run.message(index);
+        return type === 'PreVoteReply' && isGranted === true && term === t.a;
+      });
+      const count = new Set(grants.map(({ from }) => from)).size + 1;
+      return t.was.role === 'precandidate' && isMajority(t, count) && runsInTerm(t);
+    },
+  ],
+  [/was told to run/, (t) => gotFromNamed(t, 'TimeoutNow') && runsInTerm(t)],
+  [
+    /had not heard from a majority/,
+    (t) => {
+      const { trace } = t.run;
+      const now = t.step.event.number;
+      const isCheck = (event: number): boolean =>
+        trace.actorOf(event) === t.node.index && trace.event(event).timer?.name === 'quorum';
+      let last = now - 1;
+      while (last > 0 && !isCheck(last)) last--;
+      const heard = new Set([t.node.id, ...listReceived(t, last, now).map(({ from }) => from)]);
+      return isCheck(now) && leads(t.was) && !leads(t.node) && !isMajority(t, heard.size);
+    },
   ],
 ];
 
@@ -331,7 +390,7 @@ function checkAnswer(run: Session, id: NodeId, isOwnView: boolean) {
   if (cause !== undefined) check(CAUSES, cause);
   expect(answer.text).not.toContain('{{');
   expect(event).toBeLessThan(now);
-  if (isOwnView && cause !== undefined) expect(step.node, answer.text).toBe(id);
+  if (isOwnView && answer.event !== null) expect(step.node, answer.text).toBe(id);
   if (isOwnView) expect(role).not.toMatch(/still|so does|is the|paused/);
   return answer;
 }
@@ -368,7 +427,7 @@ it.each(MAIN_ALGORITHMS)('tells the truth about %s, and changes no hash', async 
   expect(answered / asked).toBeGreaterThan(0.97);
 });
 
-async function explainAt(scenario: object, ms: number, id: NodeId, isOwnView = false) {
+async function openAt(scenario: object, ms: number): Promise<Session> {
   const run = await openScenarioDocument({
     nodes: 5,
     seed: '1',
@@ -376,14 +435,130 @@ async function explainAt(scenario: object, ms: number, id: NodeId, isOwnView = f
     ...scenario,
   });
   run.seekUs(ms * 1000);
-  return checkAnswer(run, id, isOwnView).text;
+  return run;
 }
+
+const explainAt = async (scenario: object, ms: number, id: NodeId, isOwnView = false) =>
+  checkAnswer(await openAt(scenario, ms), id, isOwnView).text;
 
 const crash = { atMs: 100, do: 'crash', node: 'n5' };
 const isolate = (node: NodeId) => ({
   atMs: 100,
   do: 'partition',
   groups: [[node], ['n1', 'n2', 'n3', 'n4', 'n5'].filter((id) => id !== node)],
+});
+
+const restart = (atMs: number) => ({ atMs, do: 'restart', node: 'n5' });
+const timeOut = (atMs: number, ...node: NodeId[]) => ({ atMs, do: 'timeout', node });
+const heal = (atMs: number) => ({ atMs, do: 'heal' });
+const staleLog = [
+  isolate('n1'),
+  { atMs: 101, do: 'request', node: 'n5', op: { put: ['x', '1'] } },
+  { ...crash, atMs: 130 },
+  heal(131),
+  timeOut(132, 'n1'),
+];
+const startup = { initial: {} };
+
+/** Runs in which each text of an algorithm's `why.ts` is given, with the time to follow each. */
+const EXAMPLES: { readonly [algorithm: string]: readonly (readonly [object, number])[] } = {
+  bully: [
+    [startup, 100],
+    [{ commands: [crash, timeOut(110, 'n1'), restart(400)] }, 500],
+    [{ params: { shortcut: true }, commands: [crash] }, 1500],
+  ],
+  ring: [
+    [{ ...startup, params: { variant: 'chang-roberts', initiators: 'first' } }, 300],
+    [{ params: { variant: 'highest-id' }, commands: [crash, timeOut(110, 'n2')] }, 500],
+  ],
+  'successor-watch': [
+    [startup, 100],
+    [{ commands: [crash, restart(3000)] }, 3500],
+    [{ ...startup, commands: [{ ...crash, atMs: 0 }] }, 500],
+    [
+      {
+        commands: [
+          { ...crash, node: 'n2' },
+          { ...restart(200), node: 'n2' },
+        ],
+      },
+      500,
+    ],
+    [{ params: { variant: 'majority' }, commands: [crash] }, 5000],
+    [{ commands: [crash, restart(200)] }, 300],
+  ],
+  chubby: [
+    [{ ...startup, params: { clients: 1 } }, 5000],
+    [{ commands: [crash, restart(200)] }, 300],
+    [{ commands: [isolate('n5'), heal(7000)] }, 9000],
+    [{ commands: [isolate('n1'), heal(4500)] }, 7000],
+  ],
+  raft: [
+    [{ ...startup, commands: [timeOut(1, 'n1'), timeOut(8, 'n2')] }, 100],
+    [{ commands: [...staleLog, restart(140)] }, 500],
+    [{ params: { preVote: true }, commands: staleLog }, 500],
+    [{ params: { checkQuorum: true }, commands: [isolate('n5')] }, 700],
+    [{ commands: [{ atMs: 100, do: 'act', node: 'n5', action: 'transfer' }] }, 200],
+    ...[490, 515].map((ms) => [{ commands: [isolate('n5'), heal(ms)] }, 600] as const),
+    [
+      {
+        commands: [
+          isolate('n1'),
+          timeOut(101, 'n1'),
+          timeOut(102, 'n2'),
+          timeOut(150, 'n3'),
+          heal(185),
+        ],
+      },
+      250,
+    ],
+    [
+      {
+        commands: [
+          isolate('n1'),
+          timeOut(101, 'n1'),
+          timeOut(102, 'n2'),
+          timeOut(150, 'n3'),
+          heal(149),
+        ],
+      },
+      250,
+    ],
+    [{ commands: [isolate('n1'), timeOut(102, 'n2'), heal(140)] }, 250],
+  ],
+};
+
+const SOURCES = import.meta.glob<string>('../../algorithms/*/why.ts', {
+  eager: true,
+  query: '?raw',
+  import: 'default',
+});
+
+// A text that is given must have a claim, so one without a claim fails either here or in `checkAnswer`.
+it.each(Object.entries(SOURCES))('checks every text of %s', async (path, source) => {
+  const algorithm = path.split('/').at(-2)!;
+  const given = new Set<string>();
+  for (const [scenario, ms] of EXAMPLES[algorithm] ?? []) {
+    const run = await openAt({ algorithm, ...scenario }, ms);
+    const changes = run.facts.flatMap((one) => ('node' in one && one.node ? one : []));
+    const ends = run.world.ids.map((node) => ({ node, event: run.playhead.event - 1 }));
+    for (const { event, node } of [...changes, ...ends]) {
+      run.seekEvent(event + 1);
+      given.add(checkAnswer(run, node!, false).text);
+      if (run.world.node(node!).candidate) given.add(checkAnswer(run, node!, true).text);
+    }
+  }
+  const texts = source.match(/(?<=['"`])[A-Z][^'"`\n]* [^'"`\n]*\.(?=['"`])/g)!;
+  const isGiven = (text: string): boolean => {
+    const pattern = new RegExp(
+      text
+        .split(/{{.*?}}/)
+        .map(RegExp.escape)
+        .join('\\w+'),
+    );
+    return given.values().some((answer) => pattern.test(answer));
+  };
+  expect(texts.filter((text) => !isGiven(text))).toEqual([]);
 });
 
 it('calls Chubby’s leader the master', async () => {
@@ -431,14 +606,7 @@ it('gives no vote from an older term as the cause', async () => {
 });
 
 it('tells why a candidate was refused, which the candidate itself does not know', async () => {
-  const commands = [
-    isolate('n1'),
-    { atMs: 101, do: 'request', node: 'n5', op: { put: ['x', '1'] } },
-    { ...crash, atMs: 130 },
-    { atMs: 131, do: 'heal' },
-    { atMs: 132, do: 'timeout', node: 'n1' },
-  ];
-  const scenario = { algorithm: 'raft', commands };
+  const scenario = { algorithm: 'raft', commands: staleLog };
   expect(await explainAt(scenario, 1500, 'n1')).toContain('whose log is more up-to-date');
   expect(await explainAt(scenario, 1500, 'n1', true)).not.toContain('log');
 });

@@ -10,8 +10,9 @@ import { explainChange, findLoss, getLeaderWord, isCandidacy } from './stepCause
 
 function describeRole(run: RunView, node: NodeView, word: string, isOwnView: boolean): string {
   const { leader } = node.belief;
+  const article = /^[aeiou]/.test(word) ? 'an' : 'a';
   if (leader === null)
-    return isCandidacy(run, node.role) ? `is a ${word}` : `knows no ${getLeaderWord(run)}`;
+    return isCandidacy(run, node.role) ? `is ${article} ${word}` : `knows no ${getLeaderWord(run)}`;
   if (leader !== node.id) return `follows ${formatNode(leader)}`;
   const { stale, conflicting } = getClusterStatus(run);
   if (isOwnView || stale.includes(leader)) return 'believes that it leads';
