@@ -123,6 +123,18 @@ describe('key events of Bully', () => {
     );
   });
 
+  it('does not say “still” of a node whose claim crosses the winner’s', () => {
+    const run = openSession(bully, [
+      CRASH,
+      { atMs: 1001, do: 'block', types: ['OK'] },
+      { atMs: 1002, do: 'timeout', node: 'n3' },
+    ]);
+    run.seekUs(2e6);
+    const texts = getKeyEvents(run).all.map(({ phrase }) => formatText(run, phrase));
+    expect(texts).toContain('n3 believes it is the leader, and now so does n4.');
+    expect(texts.join()).not.toContain('still');
+  });
+
   it.each([
     ['splitBrain.established', [['n4', 'n5'], ['rest']]],
     ['splitBrain.many', [['n1'], ['n2', 'n5'], ['rest']]],

@@ -137,6 +137,10 @@ export function describeLeaderConflict(
   // The service still backs the earlier leader, so that one is not the stale one.
   if (isGranted && working === behind.node)
     return createNarrationPhrase('rivalsLate', { node: behind.node, other: ahead.node });
+  // Nor was a node the leader before if the two claims cross each other.
+  const gapUs = run.trace.timeUs(ahead.since) - run.trace.timeUs(behind.since);
+  if (opening === 'takes' && gapUs <= 2 * run.delayUs.max && getTermLabelKey(run) === null)
+    return createNarrationPhrase('rivalsLateBelieves', { node: behind.node, other: ahead.node });
   const openingKey = opening ?? (working === ahead.node ? 'leads' : 'believes');
   const key = `rivals_${openingKey}_${findConflictReason(run, pair, events)}`;
   return createPhraseWithTerm(run, key, ahead.attempt, values);
