@@ -191,7 +191,12 @@ export function labelFigureArrows(
   const getLook = ({ weight, color, isReply, from }: Arrow): string =>
     `${weight} ${color} ${isReply} ${from}`;
   const getRank = ([first]: Group): number => ['main', 'cause', 'trail'].indexOf(first!.weight);
-  const kinds = [...groupBy(arrows, (one) => `${one.weight} ${getType(one)}`).values()].sort(
+  // The heartbeats of two leaders must not be counted as those of one.
+  const isHeartbeat = ({ color, message }: Arrow): boolean =>
+    color === 'lead' && message.face.shape === 'routine';
+  const getKind = (one: Arrow): string =>
+    `${one.weight} ${getType(one)} ${isHeartbeat(one) && one.from}`;
+  const kinds = [...groupBy(arrows, getKind).values()].sort(
     (a, b) => getRank(a) - getRank(b) || a.length - b.length,
   );
   const named = new Set<string>();

@@ -71,6 +71,17 @@ describe('a figure', () => {
     expect(draw(run, { omitsDots: true }).stepFigure!.dots).toEqual([]);
   });
 
+  it('counts the heartbeats of two leaders separately', async () => {
+    const commands = [{ atMs: 224, do: 'partition', groups: [['n1', 'n5'], ['rest']] }];
+    const scenario = { algorithm: 'raft', nodes: 5, seed: '7', network: { delayMs: 10 }, commands };
+    const run = await openScenarioDocument(scenario);
+    run.seekEvent(52);
+    const { arrows, labels } = draw(run, { messages: 'all' }).stepFigure!;
+    const light = arrows.filter(({ weight, isReply }) => weight === 'cause' && !isReply);
+    expect(light.map(({ from }) => from).sort()).toEqual(['n3', 'n3', 'n3', 'n3', 'n5']);
+    expect(labels.map(({ text }) => text)).toContain('AppendEntries × 4');
+  });
+
   it('names the other messages too if the user asks for all', async () => {
     const scene = draw(await openAt('bully/lowest-notices', /^n1 gets an OK/), { messages: 'all' });
     expect(scene.stepFigure!.dots).toEqual([]);
