@@ -19,7 +19,7 @@ export function reportResult(id: string, value: number, unit: string, max?: numb
 }
 
 /** Reports a time, and its ratio to a reference from the same run. Only the ratio has a goal. */
-export function reportTime(id: string, ms: number, referenceMs: number, maxRatio: number): void {
+export function reportTime(id: string, ms: number, referenceMs: number, maxRatio?: number): void {
   reportResult(id, ms, 'ms');
   reportResult(`${id}, to reference`, ms / referenceMs, '', maxRatio);
 }

@@ -1,4 +1,4 @@
-/** Measures how long a slider of What if? takes to show its result, and the longest task meanwhile. */
+/** Measures how long a slider of What if? and its list of endings take to show their results, and the longest task meanwhile. */
 import { menuGroups } from '../../src/scenario/library/algorithmCatalog';
 import { ConclavePage } from '../support/conclavePageObject';
 import { WhatIfPage } from '../support/counterexamplePageObject';
@@ -9,19 +9,26 @@ import { median, reportTime } from './report';
 const MAX_RESULT_RATIO = 10;
 const MAX_TASK_RATIO = 8;
 
-/** Runs in the page. Resolves after the frame that shows the new caption. */
-async function timeChange(slider: HTMLInputElement, stop: number): Promise<[number, number]> {
-  const readCaption = (): unknown => document.querySelector('[data-caption]')?.textContent;
-  const [before, startMs] = [readCaption(), performance.now()];
+/**
+ * Runs in the page. Moves a slider to a stop, or else clicks a button. Resolves after the frame that
+ * shows the new caption, or the endings.
+ */
+async function timeChange(control: HTMLElement, stop: number | null): Promise<[number, number]> {
+  const selector = stop === null ? '.endings__rows' : '[data-caption]';
+  const readResult = (): unknown => document.querySelector(selector)?.textContent;
+  const [before, startMs] = [readResult(), performance.now()];
   let longestMs = 0;
   const tasks = new PerformanceObserver((list) => {
     longestMs = Math.max(longestMs, ...list.getEntries().map(({ duration }) => duration));
   });
   tasks.observe({ type: 'longtask' });
-  // React ignores a value that is set through the element's own property.
-  Reflect.set(HTMLInputElement.prototype, 'value', stop, slider);
-  slider.dispatchEvent(new Event('input', { bubbles: true }));
-  while (readCaption() === before) await new Promise(requestAnimationFrame);
+  if (stop === null) control.click();
+  else {
+    // React ignores a value that is set through the element's own property.
+    Reflect.set(HTMLInputElement.prototype, 'value', stop, control);
+    control.dispatchEvent(new Event('input', { bubbles: true }));
+  }
+  while (readResult() === before) await new Promise(requestAnimationFrame);
   await new Promise(requestAnimationFrame);
   const ms = performance.now() - startMs;
   await new Promise((resolve) => setTimeout(resolve, 100));
@@ -29,7 +36,7 @@ async function timeChange(slider: HTMLInputElement, stop: number): Promise<[numb
   return [ms, longestMs];
 }
 
-test('a slider answers quickly, and does not block the page', async ({ browser, page }) => {
+test('sliders and endings answer quickly, and do not block the page', async ({ browser, page }) => {
   const conclave = new ConclavePage(page);
   const whatIf = new WhatIfPage(conclave);
   const referenceMs = await measureReferenceTaskMs(browser);
@@ -45,25 +52,21 @@ test('a slider answers quickly, and does not block the page', async ({ browser, 
       for (const stop of stops) results.push(await whatIf.slider(label).evaluate(timeChange, stop));
       return results;
     };
-    const small = await measure('Network delay', [3, 4, 5, 6, 8, 7]);
-    const large = await measure('Nodes', [17, 16, 17]);
-    reportTime(
-      `whatIf/${id}/5 nodes`,
-      median(small.map(([ms]) => ms!)),
-      referenceMs,
-      MAX_RESULT_RATIO,
-    );
-    reportTime(
-      `whatIf/${id}/20 nodes`,
-      median(large.map(([ms]) => ms!)),
-      referenceMs,
-      5 * MAX_RESULT_RATIO,
-    );
-    reportTime(
-      `whatIf/${id}/20 nodes, longest task`,
-      Math.max(...large.map(([, ms]) => ms!)),
-      referenceMs,
-      MAX_TASK_RATIO,
-    );
+    const measureEndings = async (): Promise<number[][]> => {
+      const button = conclave.button('One more fault');
+      const result = await button.evaluate(timeChange, null);
+      await button.click();
+      return [result];
+    };
+    // A goal is a multiple of the reference. The 200 runs at 20 nodes have none for their total time.
+    const report = (name: string, results: number[][], maxRatio?: number): void => {
+      const longestMs = Math.max(...results.map(([, ms]) => ms!));
+      reportTime(`whatIf/${id}/${name}`, median(results.map(([ms]) => ms!)), referenceMs, maxRatio);
+      reportTime(`whatIf/${id}/${name}, longest task`, longestMs, referenceMs, MAX_TASK_RATIO);
+    };
+    report('5 nodes', await measure('Network delay', [3, 4, 5, 6, 8, 7]), MAX_RESULT_RATIO);
+    report('5 nodes, endings', await measureEndings(), MAX_RESULT_RATIO);
+    report('20 nodes', await measure('Nodes', [17, 16, 17]), 5 * MAX_RESULT_RATIO);
+    report('20 nodes, endings', await measureEndings());
   }
 });

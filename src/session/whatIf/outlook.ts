@@ -22,8 +22,18 @@ export interface Outlook {
   readonly marks: readonly [Playhead, Playhead, Playhead, Playhead, Playhead];
 }
 
+/** Has no property checks, which would take most of its time. */
+export const createCopy = ({ scenario, algorithm }: OriginalRun): Session =>
+  createSession(scenario, algorithm, 0, () => []);
+
 export function* simulateTo(run: Session, us: Micros): Generator<void, void> {
   while (!run.computeTo(us, EVENTS_PER_SLICE)) yield;
+}
+
+export function* seek(run: Session, { event, us }: Playhead): Generator<void, void> {
+  yield* simulateTo(run, us);
+  run.seekEvent(event);
+  run.advanceTo(us, 0);
 }
 
 /** Simulates up to the last command, and returns its event. Without one, that is -1. */
@@ -38,10 +48,10 @@ export function* simulateCommands(run: Session): Generator<void, Playhead> {
 /** `next` is the command that will follow. While a script lasts, textbook timing suspends no timer. */
 export function* lookAhead(
   { scenario: { untilMs: _, ...scenario }, algorithm }: OriginalRun,
-  next: Command,
+  next?: Command,
 ): Generator<void, Outlook> {
-  const branch = next.origin === 'hand' ? {} : { branch: { scriptEndMs: MAX_TIME_MS } };
-  const run = createSession({ ...scenario, ...branch }, algorithm, 0, () => []);
+  const branch = next?.origin === 'hand' ? {} : { branch: { scriptEndMs: MAX_TIME_MS } };
+  const run = createCopy({ scenario: { ...scenario, ...branch }, algorithm });
   const start = yield* simulateCommands(run);
   const { trace, statusChanges } = run;
   const settleUs = getSettleUs(run);

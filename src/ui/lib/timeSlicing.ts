@@ -14,7 +14,8 @@ export async function runInTimeSlices(
   for (;;) {
     const fromMs = performance.now();
     while (performance.now() - fromMs < SLICE_MS) if (step()) return isStillNeeded();
-    await new Promise((resolve) => setTimeout(resolve, 0));
+    // Browsers delay each timer in a chain by 4 ms, which would add a third to the time.
+    await (globalThis.scheduler?.postTask(() => {}) ?? new Promise((done) => setTimeout(done)));
     if (!isStillNeeded()) return false;
   }
 }

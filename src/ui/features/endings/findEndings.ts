@@ -4,6 +4,7 @@ import { groupBy } from '../../../lib/collections/groupBy';
 import { formatNode } from '../../../lib/nodeNames';
 import type { Scenario } from '../../../scenario/types';
 import type { Playhead, RunView } from '../../../session/types';
+import { createCopy } from '../../../session/whatIf/outlook';
 import { formatCaptionMessageName } from '../../../narration/captions/captionMessageName';
 import { getRunHistory } from '../../../narration/runHistoryIndex';
 import { omitShortReason } from '../../../narration/steps/rowTemplate';
@@ -11,7 +12,6 @@ import { describeRow } from '../../../narration/steps/rowText';
 import type { Fault, Trial } from './trials';
 import {
   addFault,
-  createCopy,
   cutAfterElection,
   finishTrial,
   listCrashes,
@@ -111,19 +111,15 @@ function describeAction(run: RunView, node: NodeId, event: number): string {
   return omitShortReason(describeRow(run, { events: [event] })[0]!.predicate);
 }
 
-function createEnding(
-  fault: TriedFault,
-  original: Trial,
-  group: Pick<Ending, 'cause' | 'messages' | 'span'>,
-): Ending {
+function createEnding(fault: TriedFault & Partial<Ending>, original: Trial): Ending {
   const { statusChanges, to } = fault.trial;
   const harm = getHarm(fault.trial, original);
   const conflict = statusChanges.find(
     ({ event, conflicting }) => event >= fault.events && conflicting.length > 0,
   );
-  const shownAt =
+  const { event, us } =
     harm === 'twoLeaders' && conflict ? { ...conflict, event: conflict.event + 1 } : to;
-  return { ...fault, ...group, harm, shownAt: { event: shownAt.event, us: shownAt.us } };
+  return { cause: '', messages: [], span: null, ...fault, harm, shownAt: { event, us } };
 }
 
 function listCrashEndings(
@@ -141,12 +137,10 @@ function listCrashEndings(
     else if (next) moment = `before it ${describeAction(run, node, last)}`;
     if (told.has(moment)) moment += ' again';
     told.add(moment);
+    const cause = `${formatNode(node, 'Node')} crashes ${moment}`;
     // The fault is the one that is closest to the event that the cause names.
-    return createEnding(own.at(at > 0 ? 0 : -1)!, original, {
-      cause: `${formatNode(node, 'Node')} crashes ${moment}`,
-      messages: [],
-      span: { node, first, last },
-    });
+    const fault = own.at(at > 0 ? 0 : -1)!;
+    return createEnding({ ...fault, cause, span: { node, first, last } }, original);
   });
 }
 
@@ -161,9 +155,7 @@ function listLossEndings(
   losses: readonly TriedFault[],
   original: Trial,
 ): readonly Ending[] {
-  const endings = losses
-    .map((loss) => createEnding(loss, original, { cause: '', messages: [], span: null }))
-    .sort(compareHarm);
+  const endings = losses.map((loss) => createEnding(loss, original)).sort(compareHarm);
   // A longer outage can have many causes, which the types of the messages tell apart.
   const getKey = ({ harm, trial, sent }: Ending): string =>
     `${harm} ${identifyResult(trial)} ${harm === 'outage' && run.trace.typeOf(sent!)}`;
@@ -182,9 +174,8 @@ export function* findEndings(
 ): Generator<void, Endings | null> {
   const cut = yield* cutAfterElection(whole, algorithm, position);
   if (cut === null) return null;
-  const { scenario, from } = cut;
-  const [run, copy] = [createCopy(scenario, algorithm), createCopy(scenario, algorithm)];
-  yield* startTrial(run, addFault(scenario.commands), from);
+  const { scenario, from, run } = cut;
+  const copy = createCopy({ scenario, algorithm });
   const original = yield* finishTrial(run, from);
   const node = original.result.kind === 'leader' ? original.result.leader : null;
   const losses = listLosses(run, original);
@@ -195,18 +186,13 @@ export function* findEndings(
   );
   const crashes = node === null ? [] : listCrashes(run, node, from, end);
   // If not all faults can be tried, the winner's are the likeliest to matter.
-  const isWinners = ({ sent }: Fault): number => {
-    const { from: sender, to: receiver } = run.trace.sent(sent!);
-    return Number(sender === node || receiver === node);
-  };
+  const isWinners = ({ sent }: Fault): number =>
+    Number(run.trace.sent(sent!).from === node || run.trace.sent(sent!).to === node);
   const faults = [...crashes, ...losses.toSorted((a, b) => isWinners(b) - isWinners(a))];
   const tried: TriedFault[] = [];
   for (const fault of faults.slice(0, MAX_RUNS)) {
     yield* startTrial(copy, addFault(scenario.commands, fault), from);
-    // Most losses do no harm, and get no row that would need their outcome.
-    const early = fault.sent !== undefined && (yield* previewTrial(copy, from, original.to.us));
-    const isDone = early && isHarmless(run, early, original) && early.result.kind === 'leader';
-    tried.push({ ...fault, trial: isDone ? early : yield* finishTrial(copy, from) });
+    tried.push({ ...fault, trial: yield* previewTrial(copy, original) });
     yield;
   }
   const [crashed, lost] = [tried.slice(0, crashes.length), tried.slice(crashes.length)];
@@ -216,7 +202,11 @@ export function* findEndings(
     ...listLossEndings(run, harmful, original),
     ...(node === null ? [] : listCrashEndings(run, crashed, original, { node, end: triedEnd })),
   ].sort(compareHarm);
-  const rows = all.slice(0, MAX_ENDINGS);
+  const rows: Ending[] = [];
+  for (const row of all.slice(0, MAX_ENDINGS)) {
+    yield* startTrial(copy, addFault(scenario.commands, row), from);
+    rows.push(createEnding({ ...row, trial: yield* finishTrial(copy, from) }, original));
+  }
   const counts = {
     tried: tried.length,
     untried: faults.length - tried.length,

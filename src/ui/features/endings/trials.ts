@@ -1,5 +1,5 @@
 /** Finds the election to vary, lists the faults that can matter in it, and runs it with one of them. */
-import type { Algorithm, Command, Micros, NodeId } from '../../../engine/protocol';
+import type { Algorithm, Command, CommandAction, NodeId } from '../../../engine/protocol';
 import { findBelievedLeader, isUpAfter } from '../../../measure/beliefs';
 import { readResult } from '../../../measure/electionResult';
 import type { MeasuredElection } from '../../../measure/elections';
@@ -11,9 +11,9 @@ import type { Scenario } from '../../../scenario/types';
 import { branchRun } from '../../../session/commands/branchRun';
 import { createManualCommand } from '../../../session/commands/commandLog';
 import { sortCommands } from '../../../session/commands/editCommands';
-import { createSession } from '../../../session/createSession';
 import { getSettleUs } from '../../../session/settleTime';
 import type { Playhead, RunView, Session } from '../../../session/types';
+import { createCopy, seek, simulateTo } from '../../../session/whatIf/outlook';
 import { computeOutcome } from '../../../narration/outcomes/computeOutcome';
 import { findElection } from '../../../narration/outcomes/findElection';
 import { findOutcomeOver } from '../../../narration/outcomes/findOutcomes';
@@ -36,19 +36,8 @@ export interface Fault {
   readonly sent?: number;
 }
 
-const EVENTS_PER_SLICE = 200;
 /** A bad outcome is followed for this many times the time to settle. */
 const PATIENCE = 8;
-
-/** Trials need no property checks, which would take most of their time. */
-export const createCopy = (scenario: Scenario, algorithm: Algorithm): Session =>
-  createSession(scenario, algorithm, 0, () => []);
-
-function* seek(run: Session, { event, us }: Playhead): Generator<void, void> {
-  while (!run.computeTo(us, EVENTS_PER_SLICE)) yield;
-  run.seekEvent(event);
-  run.advanceTo(us, 0);
-}
 
 /**
  * Returns the run up to the outcome of the election at `position`, without later commands and without a
@@ -58,8 +47,8 @@ export function* cutAfterElection(
   whole: Scenario,
   algorithm: Algorithm,
   position: Playhead,
-): Generator<void, { readonly scenario: Scenario; readonly from: Playhead } | null> {
-  const run = createCopy(omitKeys(whole, 'untilMs'), algorithm);
+): Generator<void, { scenario: Scenario; from: Playhead; run: Session } | null> {
+  const run = createCopy({ scenario: omitKeys(whole, 'untilMs'), algorithm });
   yield* seek(run, position);
   const passed = findOutcomeOver(run, position.event);
   let election = passed ? findElection(run, passed) : yield* computeOutcome(run);
@@ -76,10 +65,14 @@ export function* cutAfterElection(
   yield* seek(run, election.to);
   // Held events would cut the election short.
   if (run.world.holding.length > 0) return null;
-  const { scenario, playhead } = branchRun(run);
+  const [{ scenario: branch, playhead }, { from, to }] = [branchRun(run), election];
   // A branch would also turn failure detection on, which would be a second change.
-  const commands = scenario.commands!.slice(0, election.to.event - playhead.event || Infinity);
-  return { scenario: { ...scenario, commands }, from: election.from };
+  const commands = branch.commands!.slice(0, to.event - playhead.event || Infinity);
+  const scenario = { ...branch, commands };
+  if (!whole.timing && commands.length === run.commands.length) return { scenario, from, run };
+  const copy = createCopy({ scenario, algorithm });
+  yield* startTrial(copy, commands, from);
+  return { scenario, from, run: copy };
 }
 
 export const addFault = (commands: readonly Command[] = [], fault?: Fault): readonly Command[] =>
@@ -95,16 +88,19 @@ export function* startTrial(
   run.forgetFrom(from);
   run.amend(commands);
   const lastUs = Math.max(from.us, ...run.commands.map(({ us }) => us));
-  while (!run.computeTo(lastUs, EVENTS_PER_SLICE)) yield;
+  yield* simulateTo(run, lastUs);
   run.seekUs(lastUs);
 }
+
+const isAgreed = ({ result, unaware }: Trial): boolean =>
+  result.kind === 'leader' && unaware.length === 0;
 
 /** A cluster can rest without a leader until a long timeout starts another attempt, so that outcome is not yet the ending. */
 export function* finishTrial(run: Session, from: Playhead): Generator<void, Trial> {
   const election = yield* computeOutcome(run);
   const trial = measureTrial(run, { ...election, from });
-  if (trial.result.kind === 'leader' && trial.unaware.length === 0) return trial;
-  while (!run.computeTo(trial.to.us + PATIENCE * getSettleUs(run), EVENTS_PER_SLICE)) yield;
+  if (isAgreed(trial)) return trial;
+  yield* simulateTo(run, trial.to.us + PATIENCE * getSettleUs(run));
   const change = run.statusChanges.at(-1);
   if (change === undefined || change.event < trial.to.event || trial.result.kind === 'unstable')
     return trial;
@@ -112,14 +108,22 @@ export function* finishTrial(run: Session, from: Playhead): Generator<void, Tria
   return measureTrial(run, { ...(yield* computeOutcome(run)), from });
 }
 
-/** Measures up to the time `us`, which is several times faster than to search the steps for an outcome. */
-export function* previewTrial(run: Session, from: Playhead, us: Micros): Generator<void, Trial> {
-  while (!run.computeTo(us, EVENTS_PER_SLICE)) yield;
-  const to = { event: run.trace.countAt(us), us };
-  const trial = measureTrial(run, { from, to, result: readResult(run, to.event) });
-  // Otherwise, a search would read all these steps in one slice.
+/**
+ * Measures a run that soon agrees on a lasting leader without searching its steps for the outcome,
+ * which is several times faster. Its end is then only approximate.
+ */
+export function* previewTrial(run: Session, { from, to: end }: Trial): Generator<void, Trial> {
+  const settleUs = getSettleUs(run);
+  for (let { us } = end; us < end.us + PATIENCE * settleUs; us += settleUs) {
+    yield* simulateTo(run, us);
+    const to = { event: run.trace.countAt(us), us };
+    const trial = measureTrial(run, { from, to, result: readResult(run, to.event) });
+    const sinceUs = Math.max(run.playhead.us, run.statusChanges.at(-1)?.us ?? 0);
+    if (isAgreed(trial) && us - sinceUs >= settleUs - 2 * run.delayUs.max) return trial;
+  }
+  // Otherwise, the search would read all these steps in one slice.
   run.forgetFrom(run.playhead);
-  return trial;
+  return yield* finishTrial(run, from);
 }
 
 function measureTrial(run: RunView, { from, to, result }: Omit<MeasuredElection, 'cost'>): Trial {
@@ -144,11 +148,7 @@ function measureTrial(run: RunView, { from, to, result }: Omit<MeasuredElection,
   };
 }
 
-function createFault(
-  { trace }: RunView,
-  events: number,
-  action: Parameters<typeof createManualCommand>[0],
-): Fault {
+function createFault({ trace }: RunView, events: number, action: CommandAction): Fault {
   const us = trace.timeUs(events - 1);
   return { events, command: createManualCommand(action, us, events - trace.countAt(us - 1)) };
 }
