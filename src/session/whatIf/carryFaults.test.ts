@@ -97,7 +97,7 @@ const CHANGES: readonly WhatIfChanges[] = [
 const getLast = (run: OriginalRun) => simulate(run, Infinity, 0).commands.at(-1)!.outcome!;
 
 describe.each(MAIN.map(({ name }, at) => [name, at] as const))('%s', (_, at) => {
-  it.each([1, 2])('crashes the would-be winner before its claim, seed %i', async (seed) => {
+  it.each([1, 2])('crashes the winning candidate before its claim, seed %i', async (seed) => {
     const { winner, stood, claim } = readFailover(await createFailover(at, seed));
     const atMs = Math.floor((stood.sentUs + claim.us) / 2) / 1000;
     const original = await createFailover(at, seed, { atMs, do: 'crash', node: winner });
@@ -105,7 +105,7 @@ describe.each(MAIN.map(({ name }, at) => [name, at] as const))('%s', (_, at) => 
       const carried = await carry(original, changes);
       expect(carried.faults.map(({ text }) => text)).toEqual([
         'the leader crashes',
-        'the would-be winner crashes',
+        'the winning candidate crashes',
       ]);
       const [other, { event, targets }] = [readFailover(carried), getLast(carried)];
       const where = JSON.stringify(changes);
@@ -310,7 +310,7 @@ describe('the story', () => {
     expect((await carry(original, { algorithm: 'raft' })).leftOut).toMatchObject([
       {
         why: 'noMessage',
-        text: 'the OK message from the would-be winner to a follower is dropped',
+        text: 'the OK message from the winning candidate to a node is dropped',
       },
     ]);
   });
@@ -395,8 +395,9 @@ describe('the setup', () => {
       commands: [CRASH],
     });
     const carried = await carry(original, { fencing: true, bug: 'votes-twice' });
-    expect(readSettings(original)).toMatchObject({ fencing: false, bug: { value: null } });
-    expect(readSettings(carried)).toMatchObject({ fencing: true, bug: { value: 'votes-twice' } });
+    expect(readSettings(original)).toMatchObject({ fencing: false });
+    expect(readSettings(carried)).toMatchObject({ fencing: true });
+    expect(carried.algorithm.bug?.id).toBe('votes-twice');
     expect(carried.commands).toEqual([CRASH]);
   });
 

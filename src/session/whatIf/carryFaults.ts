@@ -1,14 +1,17 @@
 /** Repeats a story's commands in a changed cluster, each in the same phase. `docs/reference/what-if.md` has the rules. */
 import type { Command, Micros, SentMessageRecord } from '../../engine/protocol';
+import { listServers } from '../../measure/clusterStatus';
 import { findMessageThatCausedEvent } from '../../measure/markElectionMessages';
 import { getCommandId, withFixedKey } from '../../scenario/commandKey';
 import { pickKeys } from '../../scenario/editing/scenarioKeys';
-import { omitUnusedChoices } from '../commands/commandLog';
+import { listByRank } from '../../scenario/exercise/resizeExercise';
+import { createManualCommand, omitUnusedChoices } from '../commands/commandLog';
 import { canApplyIntent } from '../commands/faultIntent';
 import { createSession } from '../createSession';
+import { getSettleUs } from '../settleTime';
 import type { Playhead, Session } from '../types';
 import type { Counterparts } from './carryNodes';
-import { carryNodes } from './carryNodes';
+import { carryNodes, findRole } from './carryNodes';
 import type { Outlook } from './outlook';
 import { lookAhead, simulateTo } from './outlook';
 import type { Story, StoryCommand } from './readStory';
@@ -24,7 +27,7 @@ export interface CarriedRun extends ChangedSetup {
 type Reason = LeftOutFault['why'];
 
 /** A phase begins with the event `from`, and ends before the event `to`. */
-type Phase = readonly [from: Playhead, to: Playhead | undefined];
+type Phase = readonly [from: Playhead, to?: Playhead | undefined];
 
 /** Moves the playhead the same share into a phase, or the same time into one without an end. */
 function* seekInPhase(
@@ -33,10 +36,7 @@ function* seekInPhase(
   [from, to]: Phase,
   after: Outlook,
 ): Generator<void, Playhead> {
-  const {
-    run,
-    marks: [start],
-  } = after;
+  const [{ run }, [start]] = [after, after.marks];
   const { event, us: ownUs } = step.record.outcome!;
   const stretch = to && own[1] ? (to.us - from.us) / Math.max(1, own[1].us - own[0].us) : 1;
   // Under textbook timing, everything happens in whole rounds.
@@ -60,14 +60,9 @@ function findPhases(step: StoryCommand, after: Outlook): readonly [Phase, Phase]
   const at = own!.findLastIndex((mark) => mark.event < event);
   // Commands at one instant stay together, and without an election only the time between them counts.
   if (us === own![0]!.us || after.marks[0] === after.marks[4])
-    return [
-      [step.marks[0], undefined],
-      [after.marks[0], undefined],
-    ];
-  return [
-    [own![at]!, own![at + 1]],
-    [other![at]!, other![at + 1]],
-  ];
+    return [[step.marks[0]], [after.marks[0]]];
+  const getPhase = (marks: readonly Playhead[]): Phase => [marks[at]!, marks[at + 1]];
+  return [getPhase(own!), getPhase(other!)];
 }
 
 const isAnnouncement = (
@@ -98,16 +93,11 @@ function findMessage(
   const { trace, algorithm } = after.run;
   const own = step.sent!;
   // The ends of a message are not singled out for later faults.
-  const carryEnd = (node: string): unknown =>
-    Reflect.get(
-      carryNodes({ atMs: 0, do: 'crash', node }, step, after, new Map(known)) ?? {},
-      'node',
-    );
-  const [from, to, announces] = [
-    carryEnd(own.from),
-    carryEnd(own.to),
-    isAnnouncement(step.run, own),
-  ];
+  const [from, to] = [own.from, own.to].map((node) => {
+    const carried = carryNodes({ atMs: 0, do: 'crash', node }, step, after, new Map(known));
+    return carried?.do === 'crash' && carried.node;
+  });
+  const announces = isAnnouncement(step.run, own);
   const isSame = (one: SentMessageRecord): boolean =>
     algorithm.id === step.run.algorithm.id && one.from === from && one.type === own.type;
   const getDistance = (one: SentMessageRecord): number =>
@@ -142,6 +132,9 @@ function* carryCommand(
   return { ...action, atMs: position.us / 1000, ...(place > 0 && { after: place }) };
 }
 
+const sortByIndex = (carried: ReadonlyMap<StoryCommand, Command>): [StoryCommand, Command][] =>
+  [...carried].sort(([a], [b]) => a.record.index - b.record.index);
+
 /** The commands keep their order in the list and their keys, so that their comments find them. */
 function addCommands(
   story: Story,
@@ -149,13 +142,8 @@ function addCommands(
   carried: ReadonlyMap<StoryCommand, Command>,
 ): OriginalRun {
   const commands = [...(scenario.commands ?? [])];
-  for (const [
-    {
-      record: { index },
-    },
-    one,
-  ] of [...carried].sort(([a], [b]) => a.record.index - b.record.index))
-    commands.push(commands.length === index ? one : withFixedKey(one, index));
+  for (const [{ record }, one] of sortByIndex(carried))
+    commands.push(commands.length === record.index ? one : withFixedKey(one, record.index));
   const isKept = (id?: string): boolean =>
     id === undefined || commands.map(getCommandId).includes(id);
   // The time at which a comment was attached means nothing in another run.
@@ -168,6 +156,23 @@ function addCommands(
     ...(comments?.length && { comments }),
   };
   return { algorithm, scenario: omitUnusedChoices({ ...annotated, commands }, commands) };
+}
+
+/** Right after the last fault, or else after the first election, the leader and the highest IDs crash. */
+function* crashMajority(story: Story, changed: OriginalRun): Generator<void, OriginalRun> {
+  const outlook = yield* lookAhead(changed);
+  const { run, marks } = outlook;
+  const restUs = marks[4].us + getSettleUs(run);
+  run.seekUs(story.faults.length > 0 ? marks[0].us : restUs);
+  const servers = listServers(run);
+  const all = servers.length > 0 ? servers : listByRank(changed.scenario.nodes);
+  const leads = (id: string): number => Number(findRole(outlook, id, false) === 'leader');
+  const up = all.filter((id) => run.world.node(id).up).sort((a, b) => leads(a) - leads(b));
+  const node = up.slice((all.length - 1) >> 1);
+  const { event, us } = run.playhead;
+  const crash = createManualCommand({ do: 'crash', node }, us, event - run.trace.countAt(us - 1));
+  const commands = [...changed.scenario.commands!, crash];
+  return node.length > 0 ? { ...changed, scenario: { ...changed.scenario, commands } } : changed;
 }
 
 function* openAfterCommands({ scenario, algorithm }: OriginalRun): Generator<void, Session> {
@@ -194,16 +199,15 @@ export function* carryFaults(story: Story, setup: ChangedSetup): Generator<void,
     if (typeof command === 'string') reasons.set(step, command);
     else carried.set(step, command);
   }
-  const changed = addCommands(story, setup, carried);
+  let changed = addCommands(story, setup, carried);
+  if (setup.crashesMajority) changed = yield* crashMajority(story, changed);
   const before = yield* openAfterCommands(addCommands(story, story, kept));
   const after = yield* openAfterCommands(changed);
   const records = after.commands.slice(setup.scenario.commands?.length);
-  for (const [at, step] of [...carried.keys()]
-    .sort((a, b) => a.record.index - b.record.index)
-    .entries())
+  for (const [at, [step]] of sortByIndex(carried).entries())
     if (records[at]!.outcome?.effect !== 'done') reasons.set(step, 'noEffect');
   const leftOut = story.faults.flatMap((step) =>
-    reasons.has(step) ? { text: step.text, command: step.command, why: reasons.get(step)! } : [],
+    reasons.has(step) ? { text: step.text, why: reasons.get(step)! } : [],
   );
   return { ...setup, ...changed, leftOut, before, after };
 }

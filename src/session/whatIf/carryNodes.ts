@@ -13,18 +13,17 @@ import type { Outlook } from './outlook';
 /** The counterparts of each earlier target. A group that has grown gives its members several. */
 export type Counterparts = Map<NodeId, readonly NodeId[]>;
 
-const ROLES = ['leader', 'lock holder', 'would-be winner'] as const;
-type Role = (typeof ROLES)[number];
+type Role = 'leader' | 'lock holder' | 'winning candidate';
 
 export function findRole({ run, winner }: Outlook, id: NodeId, isRepairing: boolean): Role | null {
   if (!run.world.ids.includes(id)) return null;
   const role = getNodeRole(run, id, isRepairing);
   if (role === 'leader' || role === 'lock:holder') return role === 'leader' ? role : 'lock holder';
-  return id === winner && !isRepairing ? 'would-be winner' : null;
+  return id === winner && !isRepairing ? 'winning candidate' : null;
 }
 
 function findByRole({ run, winner }: Outlook, role: Role): NodeId | null {
-  if (role === 'would-be winner') return winner;
+  if (role === 'winning candidate') return winner;
   if (role === 'lock holder' && hasPrimary(run)) return findLockHolder(run.algorithm, run.world)!;
   return findTargetLeader(run.world, run.scenario.initial?.leader);
 }

@@ -1,4 +1,4 @@
-/** Applies What if?'s changes to a run's cluster. The seed and the names stay. */
+/** Applies What if?'s changes to a run's cluster. The names stay. */
 import { selectAlgorithmVariant } from '../../engine/algorithmVariants';
 import { loadProperties } from '../../properties/registry';
 import { switchBugOff, switchBugOn } from '../../scenario/bugSettings';
@@ -92,7 +92,8 @@ export async function changeSetup(
   const { id } = getEntryOf(original.scenario);
   const [count, usualMs] = [getCandidateIds(original.scenario.nodes).length, getDelayMs(original)];
   const { algorithm: entry = id, nodes = count, delayMs = usualMs, fencing, bug } = changes;
-  let scenario = omitTexts(original.scenario, 'view', 'commands');
+  const { seed, crashesMajority = false } = changes;
+  let scenario = { ...omitTexts(original.scenario, 'view', 'commands'), ...(seed && { seed }) };
   if (nodes !== count) scenario = resize(scenario, nodes);
   const resized = { scenario, algorithm: original.algorithm };
   if (entry !== id) scenario = replaceAlgorithm(scenario, entry);
@@ -101,11 +102,9 @@ export async function changeSetup(
   const found = bug ? await findBug(scenario.algorithm, bug) : undefined;
   if (found?.ok === false) return found;
   if (found) scenario = switchBugOn(scenario, found.value);
+  const fence = fencing ? 'bank' : 'none';
   if (fencing !== undefined && scenario.workload)
-    scenario = {
-      ...scenario,
-      workload: { ...scenario.workload, fence: fencing ? 'bank' : 'none' },
-    };
+    scenario = { ...scenario, workload: { ...scenario.workload, fence } };
   const algorithm = scenario.program ? original.algorithm : await loadScenarioAlgorithm(scenario);
   await Promise.all([loadProperties(algorithm), loadProperties(original.algorithm)]);
   const scalesTimeouts = entry !== id && !scenario.timing && usualMs > USUAL_DELAY_MS;
@@ -117,13 +116,14 @@ export async function changeSetup(
     const { delayMs: given = DEFAULT_NETWORK_DELAY_MS, ...network } = scenario.network ?? {};
     scenario = { ...scenario, network: { ...network, delayMs: scale(given, delayMs / usualMs) } };
   }
-  const keepsCommands = entry === id && nodes === count && factor === 1 && delayMs === usualMs;
+  const keepsTiming = factor === 1 && delayMs === usualMs && !seed;
+  const keepsCommands = entry === id && nodes === count && keepsTiming;
   if (!keepsCommands) scenario = omitKeys(scenario, 'shiftMs');
   if (!isExercise(original.scenario)) scenario = omitKeys(scenario, 'untilMs');
   // An exercise that its parameters start needs a command for that in another algorithm.
   if (entry !== id && !original.scenario.commands?.some(isStartCommand))
     scenario = { ...scenario, commands: getSharedCommands(resized, { scenario, algorithm }) };
   const checked = validateScenario(scenario, algorithm, 'link');
-  if (!checked.ok) return checked;
-  return { ok: true, value: { scenario: checked.value, algorithm, scalesTimeouts, keepsCommands } };
+  const setup = { algorithm, scalesTimeouts, keepsCommands, crashesMajority };
+  return checked.ok ? { ok: true, value: { ...setup, scenario: checked.value } } : checked;
 }

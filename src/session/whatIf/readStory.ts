@@ -5,16 +5,18 @@ import { withFixedKey } from '../../scenario/commandKey';
 import { omitKeys } from '../../scenario/editing/scenarioKeys';
 import { isStartCommand } from '../../scenario/exercise/exerciseScenario';
 import { describeCommand } from '../commands/describeCommand';
-import { createSession } from '../createSession';
 import { isExercise } from '../exercises/exerciseTime';
 import type { CommandRecord } from '../types';
 import { findRole } from './carryNodes';
 import type { Outlook } from './outlook';
-import { lookAhead, simulateCommands, simulateTo } from './outlook';
-import type { OriginalRun, StoryFault } from './types';
+import { createCopy, lookAhead, simulateCommands, simulateTo } from './outlook';
+import type { OriginalRun } from './types';
 
 /** The outlook's playhead is just before the command, which names its nodes by ID. */
-export interface StoryCommand extends StoryFault, Outlook {
+export interface StoryCommand extends Outlook {
+  readonly command: Command;
+  /** A clause that names the nodes by role: "the leader crashes". */
+  readonly text: string;
   readonly record: CommandRecord;
   readonly sent: SentMessageRecord | null;
   readonly isFault: boolean;
@@ -44,8 +46,10 @@ function describeByRole(command: Command, outlook: Outlook, sent: StoryCommand['
     const roles = ids.map((id) => findRole(outlook, id, isRepair(command)));
     const special = roles.find((role) => role !== null);
     const [first = ''] = ids;
-    if (ids.length === 1 && !special && world.candidates.includes(first))
-      return world.node(first).up ? 'a follower' : 'a crashed node';
+    if (ids.length === 1 && !special && world.candidates.includes(first)) {
+      const { up, belief } = world.node(first);
+      return up ? (belief.leader === null ? 'a node' : 'a follower') : 'a crashed node';
+    }
     if (ids.length === 1) return special ? `the ${special}` : first;
     if (world.candidates.every((id) => ids.includes(id))) return 'all nodes';
     return `${ids.length} nodes${special ? ` with the ${special}` : ''}`;
@@ -59,15 +63,11 @@ function describeByRole(command: Command, outlook: Outlook, sent: StoryCommand['
 
 export function* readStory(original: OriginalRun): Generator<void, Story> {
   const { algorithm, playhead } = original;
-  const whole = createSession(original.scenario, algorithm, 0, () => []);
+  const whole = createCopy(original);
   // An exercise's script and end are its question.
   const isQuestion = isExercise(original.scenario);
-  const scenario = omitKeys(
-    original.scenario,
-    'story',
-    'commands',
-    isQuestion ? 'view' : 'untilMs',
-  );
+  const unused = isQuestion ? 'view' : 'untilMs';
+  const scenario = omitKeys(original.scenario, 'story', 'commands', unused);
   yield* playhead && !isQuestion ? simulateTo(whole, playhead.us) : simulateCommands(whole);
   const records = whole.commands
     .filter(({ outcome }) => outcome !== null)

@@ -9,7 +9,6 @@ import { menuGroups } from '../../scenario/library/algorithmCatalog';
 import type { AlgorithmEntry } from '../../scenario/library/algorithmEntries';
 import { getEntryOf } from '../../scenario/library/algorithmEntries';
 import { MAX_NODES } from '../../scenario/limits';
-import { hasBugs } from '../../scenario/loadBugs';
 import type { OriginalRun } from './types';
 
 export interface Slider {
@@ -27,7 +26,6 @@ export interface WhatIfSettings {
   /** The mean, or the median of a distribution. */
   readonly delayMs: Slider | null;
   readonly fencing: boolean | null;
-  readonly bug: { readonly value: string | null } | null;
 }
 
 const createSlider = (value: number, min: number, max: number): Slider => ({
@@ -68,6 +66,5 @@ export function readSettings(run: OriginalRun): WhatIfSettings {
     timeoutMs: isTimed ? readTimeout(run) : null,
     delayMs: isTimed ? createSlider(getDelayMs(run), 1, 100) : null,
     fencing: canFence ? (scenario.workload?.['fence'] ?? 'none') !== 'none' : null,
-    bug: hasBugs(scenario.algorithm) ? { value: scenario.bug ?? null } : null,
   };
 }

@@ -1,5 +1,5 @@
 /** Types for What if?, which tells a run's story again with other settings. */
-import type { Algorithm, Command } from '../../engine/protocol';
+import type { Algorithm } from '../../engine/protocol';
 import type { Scenario } from '../../scenario/types';
 import type { Playhead } from '../types';
 
@@ -18,21 +18,19 @@ export interface WhatIfChanges {
   readonly delayMs?: number;
   readonly fencing?: boolean;
   readonly bug?: string | null;
+  readonly seed?: string;
+  readonly crashesMajority?: boolean;
 }
 
 /** A cluster without the story's commands. An exercise may have one that starts it. */
-export interface ChangedSetup extends Omit<OriginalRun, 'playhead'> {
+export interface ChangedSetup
+  extends Omit<OriginalRun, 'playhead'>, Pick<WhatIfChanges, 'crashesMajority'> {
   readonly scalesTimeouts: boolean;
-  /** True if at most a rule has changed, so that the commands stay as they are. */
+  /** True if neither the cluster nor its timing has changed, so that the commands stay as they are. */
   readonly keepsCommands: boolean;
 }
 
-export interface StoryFault {
-  readonly command: Command;
-  /** A clause that names the nodes by role: "the leader crashes". */
+export interface LeftOutFault {
   readonly text: string;
-}
-
-export interface LeftOutFault extends StoryFault {
   readonly why: 'unsupported' | 'noNode' | 'noMessage' | 'noPhase' | 'noEffect';
 }

@@ -1,7 +1,7 @@
 /** Texts for the "What if?" panel and for the banner on a run that has a bug switched on. */
 export const whatIfTexts = {
   'whatIf.title': 'What if?',
-  'whatIf.noFault': 'No fault yet, so this compares the first election.',
+  'whatIf.noFault': 'No fault yet: only the first election.',
   'whatIf.faults_one': 'The same fault:',
   'whatIf.faults_other': 'The same faults:',
   'whatIf.then': ', then ',
@@ -12,6 +12,8 @@ export const whatIfTexts = {
   'whatIf.nodes': 'Nodes',
   'whatIf.delay': 'Network delay',
   'whatIf.changedValue': '{{now}}, originally {{before}}',
+  'whatIf.majority': 'Majority down',
+  'whatIf.seed': 'Seed {{seed}}',
   'whatIf.fencing': 'Fencing',
   'whatIf.on': 'On',
   'whatIf.off': 'Off',
@@ -43,6 +45,7 @@ export const whatIfTexts = {
   'whatIf.splitBrain': '*Split brain:* {{nodes}} lead.',
   'whatIf.leaderDown': '*No leader:* the nodes follow a crashed node.',
   'whatIf.noLeader': '*No working leader* after {{messages}}.',
+  'whatIf.held': '*No leader yet:* messages are held.',
   'whatIf.unstable': '*No stable leader* after {{messages}}.',
   'whatIf.twoLeaders': 'Two leaders for {{time}}.',
   'whatIf.violated': 'Property {{id}} is violated.',

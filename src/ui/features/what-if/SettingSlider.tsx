@@ -1,6 +1,7 @@
 /** A labeled slider that marks its original value, and fills the way from there. */
 import type { CSSProperties, ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
+import { formatDuration } from '../../../lib/textFormats';
 import type { Slider as Range } from '../../../session/whatIf/settings';
 import { Slider } from '../../components/forms/Slider';
 
@@ -19,18 +20,17 @@ interface Props {
   readonly label: string;
   readonly original: Range;
   readonly value: number | undefined;
-  /** Without it, the value is a count. */
-  readonly formatTime?: (ms: number) => string;
+  readonly isTime: boolean;
   readonly onChange: (value: number) => void;
 }
 
 export function SettingSlider(props: Props): ReactNode {
-  const { label, original, value = original.value, formatTime } = props;
+  const { label, original, value = original.value, isTime } = props;
   const { t } = useTranslation();
-  const stops = listStops(original, formatTime !== undefined);
+  const stops = listStops(original, isTime);
   const last = stops.length - 1;
   const [mark, at] = [stops.indexOf(original.value), stops.findLastIndex((stop) => stop <= value)];
-  const [before, now] = [original.value, value].map(formatTime ?? String);
+  const [before, now] = [original.value, value].map((n) => (isTime ? formatDuration(n) : `${n}`));
   const isChanged = value !== original.value;
   return (
     <div

@@ -1,7 +1,7 @@
 /** "What if?": the same story with one thing changed. */
 import { ChevronLeft, ChevronRight, RotateCcw } from 'lucide-react';
 import type { ReactNode } from 'react';
-import { useEffect, useState } from 'react';
+import { useCallback, useEffect, useState } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import type { BugDescription } from '../../../engine/protocol';
@@ -9,8 +9,8 @@ import { whatIfTexts } from '../../../i18n/en/simulate/whatIf';
 import { registerUiTranslations } from '../../../i18n/initTranslations';
 import { listInterventions } from '../../../measure/elections';
 import { RUN_START } from '../../../measure/statusHistory';
-import type { OriginalRun, StoryFault } from '../../../session/whatIf/types';
 import { Button } from '../../components/Button';
+import { useAsyncValue } from '../../lib/useAsyncValue';
 import type { App } from '../../state/context/appContext';
 import { useGuide } from '../../state/context/appContext';
 import { useCanExplore } from '../../state/context/canExplore';
@@ -45,20 +45,6 @@ function replay({ session, controls }: App): void {
   controls.play();
 }
 
-/** Null until the first story has been read. The last one stays while the next is read. */
-function useFaults(original: OriginalRun): readonly StoryFault[] | null {
-  const [faults, setFaults] = useState<readonly StoryFault[] | null>(null);
-  useEffect(() => {
-    let isCurrent = true;
-    loadStory(original).then(
-      (story) => isCurrent && setFaults(story.faults),
-      (error: Error) => requestStore.setState({ problem: error.message }),
-    );
-    return () => void (isCurrent = false);
-  }, [original]);
-  return faults;
-}
-
 interface Props {
   readonly onFindCounterexample: (app: App, bug: BugDescription) => void;
 }
@@ -68,16 +54,16 @@ export function WhatIfPanel({ onFindCounterexample }: Props): ReactNode {
   const app = useMainApp();
   const variation = useStore(app.stores.player, () => findVariation(app));
   const original = useStore(app.stores.player, () => getOriginal(app));
-  const faults = useFaults(original);
+  const load = useCallback(() => loadStory(original), [original]);
+  const faults = useAsyncValue(load, true)?.faults;
+  const problem = useStore(requestStore, (state) => state.problem);
   const isProjected = useGuide((guide) => guide.isProjected);
   const [page, setPage] = useState<'endings' | 'rules' | null>(null);
   const isOffered = useCanExplore();
   useEffect(() => {
     if (!isOffered) close();
     // The next scene needs the panel's place.
-    return app.guide.subscribe((now, before) => {
-      if (now.place?.number !== before.place?.number) close();
-    });
+    return app.guide.subscribe((now, was) => now.place?.number !== was.place?.number && close());
   }, [app, isOffered]);
   // So does the scene to which a branch returns.
   const { shown } = app.router;
@@ -86,47 +72,53 @@ export function WhatIfPanel({ onFindCounterexample }: Props): ReactNode {
   const count = faults?.length ?? 0;
   const named = faults?.slice(0, MAX_NAMED_FAULTS).map(({ text }) => text) ?? [];
   if (count > named.length) named.push(t('whatIf.moreFaults', { count: count - named.length }));
-  const rules = (
-    <RuleSwitches
-      onSwitch={(bug) => {
-        const { bug: _, ...others } = variation?.changes ?? {};
-        const was = others.algorithm === undefined ? original.scenario.bug : undefined;
-        void varyRun(app, bug === (was ?? null) ? others : { ...others, bug });
-      }}
-      onSearch={(bug) => void leaveScript(app).then((own) => onFindCounterexample(own, bug))}
-    />
-  );
-  const renderPage = (id: 'endings' | 'rules', content: ReactNode): ReactNode =>
-    (page === null || page === id) && (
-      <div className="what-if__section">
-        <Button
-          className="what-if__row"
-          icon={page === id ? ChevronLeft : ChevronRight}
-          expanded={page === id}
-          onPress={() => setPage(page === id ? null : id)}
-        >
-          {t(`whatIf.${id}`)}
-        </Button>
-        {page === id && content}
-      </div>
+  const search = (bug: BugDescription): void =>
+    void leaveScript(app).then((own) => onFindCounterexample(own, bug));
+  const switchBug = (bug: string | null): void => {
+    const { bug: _, ...others } = variation?.changes ?? {};
+    const was = others.algorithm === undefined ? original.scenario.bug : undefined;
+    void varyRun(app, bug === (was ?? null) ? others : { ...others, bug });
+  };
+  const renderPage = (id: 'endings' | 'rules', content: ReactNode): ReactNode => {
+    const isListed = id === 'rules' && page === null && !isProjected;
+    return (
+      (page ?? id) === id && (
+        <div className="what-if__section">
+          {isListed ? (
+            <h3>{t('whatIf.rules')}</h3>
+          ) : (
+            <Button
+              className="what-if__row"
+              icon={page === id ? ChevronLeft : ChevronRight}
+              expanded={page === id}
+              onPress={() => setPage(page === id ? null : id)}
+            >
+              {t(`whatIf.${id}`)}
+            </Button>
+          )}
+          {(page === id || isListed) && content}
+        </div>
+      )
     );
+  };
   return (
     <div className="what-if">
-      <p className="what-if__faults">
+      <p className="what-if__faults muted">
         {faults && t(count === 0 ? 'whatIf.noFault' : 'whatIf.faults', { count })}{' '}
         <b>{named.join(t('whatIf.then'))}</b>
       </p>
       {page === null && <RunSettings original={original} variation={variation} />}
-      <Notes variation={variation} />
+      <div className="what-if__notes muted" role="status">
+        {problem && <p className="error-text">{problem}</p>}
+        {variation?.scalesTimeouts && <p>{t('whatIf.scaled')}</p>}
+        {variation?.leftOut.map(({ text, why }, at) => (
+          <p key={at}>
+            {t('whatIf.leftOut')} <b>{text}</b>. {t(`whatIf.why.${why}`)}
+          </p>
+        ))}
+      </div>
       {renderPage('endings', <EndingsList />)}
-      {isProjected || page === 'rules'
-        ? renderPage('rules', rules)
-        : page === null && (
-            <div className="what-if__section">
-              <h3>{t('whatIf.rules')}</h3>
-              {rules}
-            </div>
-          )}
+      {renderPage('rules', <RuleSwitches onSwitch={switchBug} onSearch={search} />)}
       <div className="dialog__buttons">
         <Button
           variant="primary"
@@ -136,23 +128,6 @@ export function WhatIfPanel({ onFindCounterexample }: Props): ReactNode {
           {t(count === 0 ? 'whatIf.replayRun' : 'whatIf.replay')}
         </Button>
       </div>
-    </div>
-  );
-}
-
-/** Says where the variation differs from the original in more than what the user changed. */
-function Notes({ variation }: { readonly variation: ReturnType<typeof findVariation> }): ReactNode {
-  const { t } = useTranslation();
-  const problem = useStore(requestStore, (state) => state.problem);
-  return (
-    <div className="what-if__notes" role="status">
-      {problem && <p className="error-text">{problem}</p>}
-      {variation?.scalesTimeouts && <p>{t('whatIf.scaled')}</p>}
-      {variation?.leftOut.map(({ text, why }, at) => (
-        <p key={at}>
-          {t('whatIf.leftOut')} <b>{text}</b>. {t(`whatIf.why.${why}`)}
-        </p>
-      ))}
     </div>
   );
 }

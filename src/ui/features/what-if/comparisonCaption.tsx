@@ -6,6 +6,7 @@ import { capitalizeNodeName, formatNodeNames } from '../../../lib/nodeNames';
 import { formatDuration } from '../../../lib/textFormats';
 import { isAfter } from '../../../measure/positions';
 import { formatSpan, groupDigits } from '../../../narration/steps/rowLabels';
+import { DEFAULT_SEED } from '../../../scenario/defaultSettings';
 import { findViolatedProperty } from '../../../session/safetyViolations';
 import { createAlgorithmTranslator } from '../../lib/labels/nodeDescriptionsAndLabels';
 import { getAlgorithmName } from '../../state/context/algorithmName';
@@ -29,7 +30,7 @@ function nameRun({ changes, marks, after }: Variation, ending: Ending): string {
     isChanged ? changes[key]! : marks[key]!.value;
   // The original algorithm has neither this timeout nor this rule.
   const hasOwn = isChanged || changes.algorithm === undefined;
-  return [
+  const names = [
     'algorithm' in changes && getAlgorithmName(scenario),
     'nodes' in changes && i18next.t('whatIf.nodeCount', { count: read('nodes') }),
     'timeoutMs' in changes &&
@@ -39,9 +40,10 @@ function nameRun({ changes, marks, after }: Variation, ending: Ending): string {
     'fencing' in changes &&
       i18next.t(changes.fencing === isChanged ? 'whatIf.fenced' : 'whatIf.unfenced'),
     'bug' in changes && hasOwn && i18next.t(algorithm.bug ? 'whatIf.broken' : 'whatIf.correct'),
-  ]
-    .filter(Boolean)
-    .join(', ');
+    'seed' in changes && i18next.t('whatIf.seed', { seed: scenario.seed ?? DEFAULT_SEED }),
+    changes.crashesMajority && isChanged && i18next.t('whatIf.majority'),
+  ];
+  return names.filter(Boolean).join(', ') || i18next.t('whatIf.original');
 }
 
 /** Between asterisks, a text is bold. */
@@ -51,7 +53,8 @@ function describeResult({ run, election }: Ending, hasTime: boolean): string {
     return i18next.t('whatIf.splitBrain', { nodes: formatNodeNames(...result.leaders) });
   const count = cost.electionMessages;
   const messages = i18next.t('whatIf.messages', { count, number: groupDigits(count) });
-  if (result.kind !== 'leader') return i18next.t(`whatIf.${result.kind}`, { messages });
+  const failure = run.world.holding.length > 0 ? 'held' : result.kind;
+  if (result.kind !== 'leader') return i18next.t(`whatIf.${failure}`, { messages });
   const node = capitalizeNodeName(formatNodeNames(result.leader));
   if (count === 0 && cost.outageMs === 0) return i18next.t('whatIf.keepsLeading', { node });
   const time = formatSpan(run, cost.outageMs * 1000);
@@ -74,8 +77,9 @@ function describeHarm({ run, election: { result, cost } }: Ending): string {
 function compare(variation: Variation): ReturnType<CaptionSource> {
   const { before, after, changes } = variation;
   const harms = [before, after].map(describeHarm);
-  // A timeout or a delay often changes nothing but the time.
-  const hasTime = ('timeoutMs' in changes || 'delayMs' in changes) && !harms.some(Boolean);
+  // A timeout, a delay or a seed often changes nothing but the time.
+  const hasTime =
+    (changes.timeoutMs ?? changes.delayMs ?? changes.seed) !== undefined && !harms.some(Boolean);
   const lines = [before, after].map((ending, at) => ({
     name: `${nameRun(variation, ending)}:`,
     parts: describeResult(ending, hasTime).split('*'),

@@ -7,6 +7,7 @@ import type { Session } from '../../../session/types';
 import type { CarriedRun } from '../../../session/whatIf/carryFaults';
 import { carryFaults } from '../../../session/whatIf/carryFaults';
 import { changeSetup } from '../../../session/whatIf/changeSetup';
+import { seek } from '../../../session/whatIf/outlook';
 import type { Story } from '../../../session/whatIf/readStory';
 import { readStory } from '../../../session/whatIf/readStory';
 import type { WhatIfSettings } from '../../../session/whatIf/settings';
@@ -23,7 +24,7 @@ import { loadScenarioCode } from '../../state/persistence/openRuns';
 export interface Variation extends Pick<CarriedRun, 'leftOut' | 'scalesTimeouts'> {
   readonly original: OriginalRun;
   readonly changes: WhatIfChanges;
-  /** The values without a change. Another algorithm has a timeout and rules of its own. */
+  /** The values without a change. Another algorithm has a timeout of its own. */
   readonly marks: WhatIfSettings;
   readonly before: Ending;
   readonly after: Ending;
@@ -88,8 +89,7 @@ async function loadSetup(original: OriginalRun, changes: WhatIfChanges): Promise
 function* playToOutcome(run: Session): Generator<void, Ending> {
   const election = yield* computeOutcome(run);
   yield;
-  run.seekEvent(election.to.event);
-  run.advanceTo(election.to.us, 0);
+  yield* seek(run, election.to);
   return { run, election };
 }
 
@@ -114,25 +114,23 @@ export async function varyRun(app: App, changes: WhatIfChanges, drag: object = {
   requestStore.setState({ pending: changes, problem: null });
   try {
     const { timeoutMs: _timeout, bug: _bug, ...basic } = changes;
-    const { timeoutMs, bug } = readSettings(await loadSetup(original, basic));
-    const marks = { ...readSettings(original), timeoutMs, bug };
+    const { timeoutMs } = readSettings(await loadSetup(original, basic));
+    const marks = { ...readSettings(original), timeoutMs };
     const [story, setup] = await Promise.all([loadStory(original), loadSetup(original, changes)]);
     const algorithm = await loadScenarioCode(setup.scenario);
     const carried = await finishInTimeSlices(carryFaults(story, setup), isNeeded);
     const before = carried && (await finishInTimeSlices(playToOutcome(carried.before), isNeeded));
     const after = before && (await finishInTimeSlices(playToOutcome(carried.after), isNeeded));
     if (!carried || !before || !after || !algorithm) return;
-    const run = { scenario: carried.scenario, algorithm };
-    const { to } = after.election;
-    const isInPlace = !needsBranch(page);
-    const { session, controls } = isInPlace ? page : openRunInBranch(page, run, to);
-    if (isInPlace) {
-      if (drags.has(drag)) drags.get(drag)!();
-      else drags.set(drag, controls.bookmark());
-      replaceRun(page, { ...run, savedAs: null }, 'revise', to.event);
-      session.advanceTo(to.us, 0);
-      controls.changed('entered');
-    }
+    // A branch starts with the original, so that Undo leads back there.
+    const start = { scenario: before.run.toScenario(), algorithm: original.algorithm };
+    const own = needsBranch(page) ? openRunInBranch(page, start, before.election.to) : page;
+    const [{ session, controls }, { to }] = [own, after.election];
+    if (drags.has(drag)) drags.get(drag)!();
+    else drags.set(drag, controls.bookmark());
+    replaceRun(own, { scenario: carried.scenario, algorithm, savedAs: null }, 'revise', to.event);
+    session.advanceTo(to.us, 0);
+    controls.changed('entered', own === page || Object.keys(changes).length > 0);
     const value = { ...carried, before, after, original, changes, marks };
     shown.set(session.scenario, { commands: encodeCommands(session), value });
     controls.changed('edited');

@@ -8,6 +8,8 @@ import type { ViewState } from '../stores/runViewSettingsStore';
 export type NodePositions = ViewState['positions'];
 
 /** One move: the positions before and after it, and the playhead at the time. */
+type Opening = Omit<NodePositionChange, 'at'> & { readonly isRevision: boolean };
+
 export interface NodePositionChange {
   readonly before: NodePositions;
   readonly after: NodePositions;
@@ -31,7 +33,7 @@ export class NodeMoveUndoHistory {
    * The node positions before and after each run was opened, keyed by the length of the undo
    * history at that point.
    */
-  private readonly openings = new Map<number, Pick<NodePositionChange, 'before' | 'after'>>();
+  private readonly openings = new Map<number, Opening>();
   private depth = 0;
   /**
    * The largest undo history length that redo can restore. Any new change resets it to the current
@@ -55,15 +57,15 @@ export class NodeMoveUndoHistory {
   }
 
   /** Records that a different run was opened with the given positions. */
-  recordOpen(after: NodePositions): void {
+  recordOpen(after: NodePositions, isRevision = false): void {
     this.recordRunChange();
-    this.openings.set(this.depth, { before: this.current, after });
+    this.openings.set(this.depth, { before: this.current, after, isRevision });
     this.current = after;
   }
 
   /** True if the run has no changes since it was opened, or if all of them were undone. */
   get hasJustOpened(): boolean {
-    return this.openings.has(this.depth);
+    return this.openings.get(this.depth)?.isRevision === false;
   }
 
   get canUndo(): boolean {

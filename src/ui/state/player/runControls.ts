@@ -91,9 +91,10 @@ export interface RunControls {
   edit(change: ScenarioEdit): void;
   /**
    * Notifies the page that the session changed outside these controls. `opened` is a new run that
-   * needs a history entry, and `entered` is a new run that is already in the URL.
+   * needs a history entry, and `entered` is a new run that is already in the URL. Undo stops at
+   * a new run in a branch, unless it `isRevision`.
    */
-  changed(what: 'moved' | 'edited' | 'opened' | 'entered'): void;
+  changed(what: 'moved' | 'edited' | 'opened' | 'entered', isRevision?: boolean): void;
 }
 
 export interface RunControlsDependencies {
@@ -214,10 +215,10 @@ export function createRunControls(ports: RunControlsDependencies): RunControls {
     canUndo: undoManager.canUndo,
     canRedo: undoManager.canRedo,
     bookmark: undoManager.bookmark,
-    changed: (what) => {
+    changed: (what, isRevision) => {
       if (what === 'opened' || what === 'entered') {
         ports.player.cancelSeek();
-        undoManager.recordOpen();
+        undoManager.recordOpen(isRevision);
       }
       time.changed(what);
     },

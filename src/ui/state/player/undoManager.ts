@@ -21,7 +21,7 @@ export interface UndoDependencies {
 
 export interface UndoManager {
   recordRunChange(): void;
-  recordOpen(): void;
+  recordOpen(isRevision?: boolean): void;
   nodeMoved(): void;
   undo(): void;
   redo(): void;
@@ -84,7 +84,7 @@ export function createUndoManager({
   const canRedoRunChange = (): boolean => session.canRedo && !isLocked();
   return {
     recordRunChange: () => history.recordRunChange(),
-    recordOpen: () => history.recordOpen(stores.view.getState().positions),
+    recordOpen: (isRevision) => history.recordOpen(stores.view.getState().positions, isRevision),
     nodeMoved: () => {
       history.recordMove(stores.view.getState().positions, session.playhead);
       onChange();
