@@ -60,6 +60,23 @@ test(
   },
 );
 
+test('a phone offers What if? after a fault, and in a lecture', FULL, async ({ page }) => {
+  const conclave = new ConclavePage(page);
+  await page.setViewportSize({ width: 390, height: 660 });
+  await conclave.open();
+  await expect(conclave.button('What if?')).toHaveCount(0);
+  await conclave.button('Crash leader').click();
+  await conclave.button('What if?').click();
+  await conclave.button('Majority down').click();
+  await expect(page.getByRole('status').filter({ hasText: 'Original: ' })).toContainText(
+    'Majority down: No working leader',
+  );
+  await page.goto('./#lecture=five-ways-2&scene=16');
+  await page.getByRole('complementary').getByRole('button', { name: 'What if?' }).click();
+  await conclave.button('New seed').click();
+  await expect(conclave.caption).toContainText(/^Seed \d+: n4 leads .* Seed \d+: n4 leads/);
+});
+
 test('a drag is one undo step, and in Present goes on into a branch', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   const whatIf = new WhatIfPage(conclave);

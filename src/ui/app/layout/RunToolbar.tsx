@@ -19,6 +19,10 @@ export function RunToolbar(): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
   const canExplore = useCanExplore();
+  const { session, stores } = useApp();
+  // On a narrow page, What if? appears with the first fault, unless a name needs the room.
+  const hasFault = useStore(stores.player, () => session.commands.length > 0);
+  const isOffered = canExplore && hasFault && session.scenario.name === undefined;
   const renderButton = (
     action: 'scenarios' | 'setup' | 'whatIf' | 'slides' | 'present',
   ): ReactNode => (
@@ -47,6 +51,7 @@ export function RunToolbar(): ReactNode {
       <span className="title-row__gap">
         <StoryLink />
       </span>
+      {isOffered && <div className="title-row__narrow">{renderButton('whatIf')}</div>}
       <BackToLessonButton />
       <div className="title-row__wide">
         <div className="title-row__tools">

@@ -3,13 +3,13 @@ import type { TFunction } from 'i18next';
 import {
   BookA,
   BookText,
-  Bug,
   ChartScatter,
   CircleQuestionMark,
   GalleryThumbnails,
   Gauge,
   Info,
   Moon,
+  SlidersHorizontal,
   Zap,
 } from 'lucide-react';
 import type { LucideIcon } from 'lucide-react';
@@ -75,7 +75,7 @@ function RunItems(): ReactNode {
         renderAction('redo'),
         renderAction('scenarios'),
         renderAction('setup'),
-        renderAction('whatIf', Bug),
+        renderAction('whatIf', SlidersHorizontal),
         renderSubmenu(t, 'title.analyze', ChartScatter, <AnalyzeMenuItems />),
         isCompared
           ? renderSubmenu(t, 'faults.more', Zap, <FaultMenuItems />)

@@ -9,6 +9,7 @@ import { useComparison } from '../../state/context/currentMode';
 import { getQuickAction } from '../../state/player/quickNodeActions';
 import { describeNodeCount, getNodeCount } from '../../state/context/nodeCount';
 import { openActionMenu } from '../../state/stores/actionMenuStore';
+import { isShownInBar } from './isShownInBar';
 import { PageActionMenuItem, PageMenuChoices, PageMenuItem } from './pageMenuItems';
 import { canBranch } from '../../state/actions/branchActions';
 
@@ -89,6 +90,7 @@ export function FaultMenuItems(): ReactNode {
   if (useComparison() !== null) return <ComparedFaultMenuItems />;
   return (
     <>
+      {!isShownInBar(t('button.whatIf')) && <PageActionMenuItem action="whatIf" />}
       <PageActionMenuItem action="hold" {...(isHeld && { label: t('way.unhold') })} />
       <PageActionMenuItem action="network" />
       <PageMenuItem

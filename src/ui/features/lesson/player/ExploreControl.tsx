@@ -10,9 +10,11 @@ import { usePageSize } from '../../../lib/usePageSize';
 import { getPageAction } from '../../../state/actions/pageActions';
 import type { App } from '../../../state/context/appContext';
 import { useApp } from '../../../state/context/appContext';
+import { useCanExplore as useCanAsk } from '../../../state/context/canExplore';
 import { useComparison } from '../../../state/context/currentMode';
 import { useLessonLayout } from '../../../state/context/lessonLayout';
 import { pageStore } from '../../../state/stores/globalUiStore';
+import { ActionButton } from '../../actions/ActionButton';
 import { exploreScene } from '../control/lessonController';
 
 function explore(app: App): void {
@@ -46,8 +48,16 @@ export function ExploreButton(): ReactNode {
 export function ExploreControl(): ReactNode {
   const app = useApp();
   const { t } = useTranslation();
-  const isShort = usePageSize().height === 'short';
-  if (!useCanExplore() || !isShort) return <ExploreButton />;
+  const [{ width, height }, isOffered, canAsk] = [usePageSize(), useCanExplore(), useCanAsk()];
+  if (!isOffered) return null;
+  const whatIf = <ActionButton action="whatIf" className="lesson__what-if" showLabel />;
+  if (height !== 'short')
+    return (
+      <>
+        <ExploreButton />
+        {width === 'phone' && canAsk && whatIf}
+      </>
+    );
   return (
     <DropdownButton
       className="lesson__more"
