@@ -21,7 +21,7 @@ export function createPhraseTranslator(i18n: I18n, algorithm: Algorithm): Transl
   return (key, values) =>
     key.startsWith(PREFIX)
       ? i18n.t(key.slice(PREFIX.length), { ns: NARRATION_NAMESPACE, ...shared, ...values })
-      : i18n.t(key, { ns: getAlgorithmI18nNamespace(algorithm), ...values });
+      : i18n.t(key, { ns: getAlgorithmI18nNamespace(algorithm), ...shared, ...values });
 }
 
 export function usePhraseFormatter(algorithm: Algorithm): (phrase: TranslatablePhrase) => string {
