@@ -27,6 +27,7 @@ export interface Outcome extends Playhead {
 const LISTED_ATTEMPTS = 2;
 /** An election is in a loop once a node has repeated a step this often, with nothing new in between. */
 const LOOP_REPEATS = 3;
+const STORM_MESSAGES = 10_000;
 
 interface Search extends ChapterProgress {
   readonly closed: Outcome[];
@@ -128,11 +129,19 @@ function readEvent(run: RunView, search: Search, event: number, isChange: boolea
   if (isChange || !isRoutineStep(run, event)) readStep(run, search, event, isChange);
 }
 
+/** A message storm has not settled, and replaying its steps to find that out would block the page. */
+function skipStorm({ trace }: RunView, search: Search, end: number): void {
+  // An event ends at most one message, so at least the difference is in flight.
+  while (search.next < end && trace.event(search.next).sends[1] - search.next > STORM_MESSAGES)
+    search.newUs = search.hopeUs = search.stepUs = trace.timeUs(search.next++);
+}
+
 /** Reads on up to the event count `end`. Once the chapter has settled, that needs no replay. */
 function continueSearch(run: RunView, search: Search, end: number): void {
   if (search.next >= end) return;
   const changes = listChanges(run, search.next, end);
   for (;;) {
+    if (search.open === null) skipStorm(run, search, end);
     const change = changes[countSortedValuesAtMost(changes, search.next - 1)] ?? end;
     const step = search.open === null ? findStepEvent(run, search.next, 1) : -1;
     const event = step < 0 ? change : Math.min(step, change);

@@ -106,9 +106,7 @@ function explainOverdueMessage(sendLog: PendingSendLog, maxUs: Micros, world: Wo
 /** Each inbox must contain at least the messages known to be waiting in it. */
 function explainInboxShortfall(sendLog: PendingSendLog, world: WorldView): string {
   const waiting = new Map<NodeId, number>();
-  for (const open of sendLog.listPending()) {
-    if (open.waiting) waiting.set(open.to, (waiting.get(open.to) ?? 0) + 1);
-  }
+  for (const { to } of sendLog.listWaiting()) waiting.set(to, (waiting.get(to) ?? 0) + 1);
   for (const [node, count] of waiting) {
     const { inbox, up } = world.node(node);
     // Messages waiting for a node that crashed are dropped in the following events.

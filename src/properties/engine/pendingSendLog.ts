@@ -66,9 +66,9 @@ export class PendingSendLog {
     return next;
   }
 
-  /** Returns the pending sends, oldest first. */
-  listPending(): Iterable<PendingSend> {
-    return this.open.values();
+  /** Returns the sends that are waiting in an inbox, oldest first. */
+  listWaiting(): readonly PendingSend[] {
+    return this.open.filter(({ waiting }) => waiting);
   }
 
   /** Exempts this send from delivery time checks. */

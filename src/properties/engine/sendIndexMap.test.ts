@@ -23,9 +23,11 @@ it('behaves like a Map for recent and old sends, and so do its earlier copies', 
     if (round % 20 === 19) copies.push([map.copy(), [...expected.values()]] as const);
     if (round % 50 === 49) map = map.copy();
   }
-  expect(map.values()).toEqual([...expected.values()]);
+  expect(map.filter(() => true)).toEqual([...expected.values()]);
   for (let sent = 0; sent < 300; sent++) map.delete(sent);
   expect(map.lowerBound).toBe(256);
-  expect(map.values()).toEqual([...expected].flatMap(([sent, one]) => (sent < 300 ? [] : one)));
-  for (const [copy, values] of copies) expect(copy.values()).toEqual(values);
+  expect(map.filter(() => true)).toEqual(
+    [...expected].flatMap(([sent, one]) => (sent < 300 ? [] : one)),
+  );
+  for (const [copy, values] of copies) expect(copy.filter(() => true)).toEqual(values);
 });

@@ -48,11 +48,12 @@ export class MapBySendIndex<V> {
     if (--page.left === 0) this.pages.delete(page.number);
   }
 
-  /** Lists the values in ascending order of send index. */
-  values(): V[] {
-    return [...this.pages.values()].flatMap(({ values }) =>
-      values.filter((one) => one !== undefined),
-    );
+  /** Lists the values that pass a test, in ascending order of send index. */
+  filter(isKept: (value: V) => boolean): V[] {
+    const kept: V[] = [];
+    for (const { values } of this.pages.values())
+      for (const value of values) if (value !== undefined && isKept(value)) kept.push(value);
+    return kept;
   }
 
   /** No entry has a lower index. */
