@@ -1,7 +1,7 @@
 /** Finds the event that set a timer, for the card and for figures. It reads nothing after the timer fires. */
-import { isDeadlineEvent } from '../../session/goals/isDeadlineEvent';
 import type { RunView } from '../../session/types';
 import { createEventCache } from './eventCache';
+import { isDeadlineEvent } from './isDeadlineEvent';
 
 export interface TimerSetter {
   readonly event: number;

@@ -1,7 +1,7 @@
 /** Tests that Bully's inclusive deadlines are distinguished from its timeouts. */
 import { expect, it } from 'vitest';
 import { isDeadlineEvent } from './isDeadlineEvent';
-import { runScenarioDocument } from '../testing/runScenarioDocument';
+import { runScenarioDocument } from '../../session/testing/runScenarioDocument';
 
 it('leaves one OK timeout, at the winner', async () => {
   const run = await runScenarioDocument({

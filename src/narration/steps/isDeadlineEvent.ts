@@ -1,5 +1,5 @@
 /** Distinguishes an inclusive deadline from a timeout. The trace records both as timer events. */
-import type { RunView } from '../types';
+import type { RunView } from '../../session/types';
 
 /** True if the timer only yields to the messages that arrive at this instant, and has not expired. */
 export function isDeadlineEvent(run: RunView, event: number): boolean {
