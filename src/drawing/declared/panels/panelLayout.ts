@@ -101,11 +101,20 @@ export const panelLayout: DeclaredLayout = (run, view) => {
 
   const drawCards = (): StageScene['cards'] => {
     if (boxes.card === null) return [];
-    const { box, headingHeight } = boxes.card;
-    const rowHeight =
-      (box.h - headingHeight - (card.alarm ? BANNER_HEIGHT : 0)) /
-      Math.max(boxes.card.rows, rows.length);
+    const { headingHeight, box: room } = boxes.card;
+    const head = headingHeight + (card.alarm ? BANNER_HEIGHT : 0);
+    const rowHeight = (room.h - head) / Math.max(boxes.card.rows, rows.length);
+    const box = { ...room, h: head + Math.max(1, rows.length) * rowHeight };
     return [buildRecordCardMark(run, card, { box, headingHeight, rowHeight, rows }, words)];
+  };
+  /** The card and its paper are only as high as the rows need. Their room stays, so that no node moves. */
+  const drawPapers = (): Pick<StageScene, 'panels' | 'cards'> => {
+    const cards = drawCards();
+    const spare = (boxes.card?.box.h ?? 0) - (cards[0]?.box.h ?? 0);
+    const papers = boxes.papers.map(({ box, textBox }, at) =>
+      buildPanelMark(panels[at]!, { box: { ...box, h: box.h - (at ? 0 : spare) }, textBox }, words),
+    );
+    return { panels: papers, cards };
   };
 
   return {
@@ -125,10 +134,7 @@ export const panelLayout: DeclaredLayout = (run, view) => {
         // The panel's title replaces the icon.
         return onPaper.has(node.id) ? { ...node, kind: 'store' } : node;
       });
-      const papers = paperMemo(arrangement, [getContent(run), words], () => ({
-        panels: boxes.papers.map((paper, index) => buildPanelMark(panels[index]!, paper, words)),
-        cards: drawCards(),
-      }));
+      const papers = paperMemo(arrangement, [getContent(run), words], drawPapers);
       const [mark] = papers.cards;
       const figures = figureMemo(
         arrangement,
