@@ -4,6 +4,9 @@
  */
 import { holdsMessages } from '../session/moves/playedMoves';
 import type { RunView } from '../session/types';
+import { arrangeBeat } from './beat/arrangeBeat';
+import { beatLayout } from './beat/beatLayout';
+import { selectBeatFigure } from './beat/beatMessages';
 import type { CachedLayout, StageSceneCache } from './clusterScene';
 import {
   buildClusterScene,
@@ -44,6 +47,7 @@ export { createStageSceneCache };
 
 /** The first that applies is used, so a workload's comes before the store's. */
 const LAYOUTS: readonly DeclaredLayout[] = [
+  beatLayout,
   supervisionLayout,
   panelLayout,
   replicaLayout,
@@ -64,6 +68,14 @@ function withHeldLayout(run: RunView, view: StageViewOptions): StageViewOptions 
     isHeld: true,
     chooseLayout: (topology, stage) => chooseHeldLayout(topology, stage) ?? usual(topology, stage),
   };
+}
+
+/** In a beat, one node's view has the nodes where the other beats have them. */
+function withBeatPlaces(run: RunView, view: StageViewOptions): StageViewOptions {
+  const { beat, isBare } = view;
+  return beat && !isBare
+    ? { ...view, chooseLayout: () => arrangeBeat(run, view, beat).plan }
+    : view;
 }
 
 function findFrame(run: RunView, view: StageViewOptions): LayoutFrame | null {
@@ -116,7 +128,11 @@ export function getTargetNodeLayout(
   cache: StageSceneCache,
 ): NodeLayout {
   if (canSeeAs(run, view.seenBy))
-    return getNodeViewLayout(readNodeKnowledge(run, view.seenBy, view.words), view, cache).plan;
+    return getNodeViewLayout(
+      readNodeKnowledge(run, view.seenBy, view.words),
+      withBeatPlaces(run, view),
+      cache,
+    ).plan;
   const options = withHeldLayout(run, view);
   const frame = findFrame(run, options);
   return frame === null
@@ -144,10 +160,10 @@ function buildFrame(
   }
   const layout = getArrangement(run, view, frame, cache);
   const unzoomed = { ...view, zoom: null, stroke: null };
-  const usual = buildClusterScene(run, unzoomed, cache, layout, namesMessages);
+  const usual = buildClusterScene(run, unzoomed, cache, layout, namesMessages && !view.beat);
   const positions = interpolateNodePositions(layout.plan, view.glide);
-  const whole = addUndrawnCuts(run, { ...usual, ...frame.draw(layout, usual, positions) });
-  return applyGestures(run, view, whole);
+  const drawn = { ...usual, ...frame.draw(layout, usual, positions) };
+  return applyGestures(run, view, view.beat ? drawn : addUndrawnCuts(run, drawn));
 }
 
 function buildFigure(
@@ -170,15 +186,19 @@ function buildFigure(
     JSON.stringify(settings),
   ];
   if (cache.figure?.inputs.every((input, at) => input === inputs[at])) return cache.figure.scene;
-  const content = view.resting && selectFigureContent(run, view.resting);
+  const content =
+    view.resting &&
+    (view.beat ? selectBeatFigure(run, view.beat) : selectFigureContent(run, view.resting));
   const links = showsHeldMessages(run, view.resting) ? listHeldLinks(run, view) : null;
   const getFrame = (): StageScene => {
     const frame = buildFrame(run, view, cache, false);
     return holdsMessages(run) ? { ...frame, nodes: describeHeldNodes(run, frame) } : frame;
   };
   const plan = getTargetNodeLayout(run, view, cache);
+  // A beat's messages already have their names.
+  const naming = view.beat ? { ...view, plainLabels: true, words: String } : view;
   const scene = content
-    ? addStepFigure(run, view, getFrame(), plan, addRequestedMessages(run, content, view))
+    ? addStepFigure(run, naming, getFrame(), plan, addRequestedMessages(run, content, view))
     : links && addHeldFigure(run, view, getFrame(), plan, links);
   cache.figure = { inputs, scene };
   return scene;
@@ -191,7 +211,11 @@ export function buildStageScene(
 ): StageScene {
   if (canSeeAs(run, view.seenBy)) {
     const knowledge = readNodeKnowledge(run, view.seenBy, view.words);
-    return applyGestures(run, view, buildNodeViewScene(knowledge, view, cache));
+    return applyGestures(
+      run,
+      view,
+      buildNodeViewScene(knowledge, withBeatPlaces(run, view), cache),
+    );
   }
   const figure = view.resting || holdsMessages(run) ? buildFigure(run, view, cache) : null;
   return figure ?? buildFrame(run, view, cache, true);

@@ -42,6 +42,12 @@ export interface StageZoom {
   readonly y: number;
 }
 
+/** A lesson's `show.beat`, and the time at which its scene starts. */
+export interface BeatView {
+  readonly names: { readonly [id: string]: string };
+  readonly fromUs: Micros;
+}
+
 /** Display settings for the cluster view that do not depend on the run. */
 export interface StageViewOptions {
   /** Width of the cluster view, in CSS px. */
@@ -66,6 +72,7 @@ export interface StageViewOptions {
   readonly seenBy?: NodeId | undefined;
   /** Draws only nodes, lines and messages, for one of many clusters side by side. */
   readonly isBare?: boolean;
+  readonly beat?: BeatView | undefined;
   /** Replaces the usual layout. Lessons pass theirs, which keeps it out of the first load. */
   readonly chooseLayout?: NodeLayoutChooser | undefined;
   /** True if `chooseLayout` makes room for held messages. */
@@ -387,6 +394,8 @@ export interface NodeDrawingData {
   readonly label: NodeLabelMark | null;
   /** True for a peer in one node's view. Its state is unknown, and `roleSaid` is its whole description. */
   readonly isFog?: boolean;
+  /** True if the icon of its kind replaces its ID. */
+  readonly isIcon?: boolean;
   /** True if the playhead is at a step of this node. */
   readonly isActing: boolean;
   readonly selected: boolean;

@@ -12,6 +12,7 @@ import {
   selectSchemaByValue,
   customSchema,
   listSchema,
+  recordSchema,
 } from '../scenario/schema/schemaCombinators';
 import type { FieldSchema } from '../scenario/schema/schemaCombinators';
 import {
@@ -237,6 +238,7 @@ function createLessonSchema(object: ObjectSchemaFactory): FieldSchema<Lesson> {
         messages: optionalKey(enumSchema(['focus', 'all'])),
         replicas: optionalKey(booleanSchema),
         minimal: optionalKey(booleanSchema),
+        beat: optionalKey(recordSchema(title, title)),
         diagram: optionalKey(enumSchema(['roles', 'terms'])),
         pace: optionalKey(numberSchema({ min: MIN_PLAYBACK_SPEED, max: MAX_PLAYBACK_SPEED })),
       }),

@@ -136,7 +136,7 @@ export function isNarratedStep(scenes: readonly LessonScene[], at: number): bool
   const scene = scenes[at];
   if (scene === undefined || scene.ask || scene.task || scene.vary) return false;
   const { from = { atMs: 0 }, continues, rules } = scene;
-  if (continues || rules || scenes[at + 1]?.continues) return true;
+  if (continues || rules || scene.show?.beat || scenes[at + 1]?.continues) return true;
   return 'atMs' in from && isStillScene(scene, { us: msToUs(from.atMs) });
 }
 

@@ -284,6 +284,8 @@ export interface SceneViewSettings {
   readonly replicas?: boolean;
   /** Leaves out what a beginner does not know yet: timers, terms, captions and the playback bar. */
   readonly minimal?: boolean;
+  /** Makes the scene a beat: it plays by itself, and draws only the candidates and the nodes and message types named here. */
+  readonly beat?: { readonly [id: string]: string };
   /** Draws one of the algorithm's diagrams beside the cluster. */
   readonly diagram?: keyof Diagrams;
   /** Playback speed in virtual ms per wall-clock second. Defaults to Auto. */

@@ -128,7 +128,7 @@ export class NodePainter {
     parts.halo.set('r', getHaloRadius(node));
     for (const [name, value] of Object.entries(getNodeShape(node.kind, radius)))
       parts.disc.set(name, value);
-    const fontPx = getNodeIdFontPx(node.id, radius);
+    const fontPx = node.isIcon ? 0 : getNodeIdFontPx(node.id, radius);
     parts.id
       .show(fontPx > 0)
       .set('font-size', fontPx)
@@ -165,26 +165,28 @@ function listSigns({
   clock,
   heldTimer,
   kind,
+  isIcon,
 }: NodeDrawingData): readonly (Sign | null)[] {
   return [
     paused ? 'paused' : up ? null : 'crashed',
     wiped ? 'wiped' : diskStuck ? 'diskStuck' : clock,
-    heldTimer ? 'held' : kind in STATUS_ICON_PATHS ? (kind as Sign) : null,
+    heldTimer ? 'held' : kind in STATUS_ICON_PATHS ? (kind as Sign) : isIcon ? 'disk' : null,
   ];
 }
 
 function paintStatusBadges({ badges }: NodeElements, node: NodeDrawingData): void {
   const signs = listSigns(node);
-  const scale = Math.max(0.7, Math.min(1.6, node.radius / 24));
-  const offset = node.radius * 0.78;
   BADGE_CORNERS.forEach(([x, y], corner) => {
+    const isIcon = node.isIcon && corner === 2;
+    const scale = isIcon ? node.radius / 11 : Math.max(0.7, Math.min(1.6, node.radius / 24));
+    const offset = isIcon ? 0 : node.radius * 0.78;
     const { root, path } = badges[corner] as StatusBadge;
     const sign = signs[corner];
     root.show(!!sign);
     if (!sign) return;
     path.set('class', 'sign').set('d', STATUS_ICON_PATHS[sign]);
     root
-      .set('class', `sign--${sign}`)
+      .set('class', `sign--${isIcon ? 'icon' : sign}`)
       .set('transform', `translate(${n(x * offset)} ${n(y * offset)}) scale(${n(scale)})`);
   });
 }

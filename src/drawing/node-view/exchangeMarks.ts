@@ -79,7 +79,7 @@ export function buildExchangeMarks(
   peers: readonly PeerKnowledge[],
   nodes: ReadonlyMap<NodeId, NodeDrawingData>,
   texts: readonly Box[],
-  { width, height }: StageViewOptions,
+  { width, height, beat }: StageViewOptions,
 ): Pick<FigureMarks, 'lines' | 'tags'> {
   const exchanges = peers.filter(({ received, sent }) => received ?? sent);
   const arrows = exchanges.flatMap(({ id, received, sent }): readonly Arrow[] => {
@@ -98,7 +98,7 @@ export function buildExchangeMarks(
     ![...texts, ...tags.map((tag) => tag.box)].some((other) => doBoxesOverlap(box, other)) &&
     !arrows.some(({ start, end }) => doesSegmentIntersectBox(start, end, box));
   for (const arrow of exchanges.length > MAX_NAMED_EXCHANGES ? [] : arrows) {
-    const tag = placeTag(arrow, isFree);
+    const tag = placeTag({ ...arrow, name: beat?.names[arrow.name] ?? arrow.name }, isFree);
     if (tag) tags.push(tag);
   }
   return { lines: arrows.map(toLine), tags };

@@ -1,12 +1,15 @@
 /** Paces the move to a step: slowly while messages travel, and quickly through waits. */
-import type { Micros } from '../../engine/protocol';
+import type { Micros, SentMessageRecord } from '../../engine/protocol';
 import type { RunView } from '../../session/types';
 import { hasNotableMessageInFlight } from '../key-events/notableEvents';
+import { listEventMessages } from '../steps/traffic';
 import { MAX_MESSAGE_DELAYS_IN_SLOW_MOTION } from './autoPlaybackSpeed';
 
 /** Wall-clock ms for each message delay, and at most for all such stretches of one move. */
 const TRAVEL = { perDelayMs: 900, maxMs: 2000 };
 const WAIT = { perDelayMs: 120, maxMs: 1200 };
+/** Where few messages are drawn, the waits are what there is to see. */
+const SHOWN_WAIT = { perDelayMs: 400, maxMs: 2400 };
 const MIN_MOVE_MS = 400;
 /** Anything before this many events of a run counts as waiting. */
 const MAX_PACED_EVENTS = 300;
@@ -17,19 +20,23 @@ export interface MovePacing {
   readonly getUs: (share: number) => Micros;
 }
 
-/** The runs must have been simulated up to `toUs`. */
+/** The runs must have been simulated up to `toUs`. If only the types in `shown` are drawn, only they travel slowly. */
 export function paceMove(
   runs: readonly RunView[],
   fromUs: Micros,
   toUs: Micros,
   maxTravelMs = TRAVEL.maxMs,
+  shown?: object,
 ): MovePacing {
   const travel = { ...TRAVEL, maxMs: maxTravelMs };
+  const wait = shown ? SHOWN_WAIT : WAIT;
   const delayUs = Math.max(1, ...runs.map((run) => run.delayUs.mean));
   const times = new Set([fromUs]);
   // The message that causes the step matters even if it is routine.
   let causeUs = toUs;
-  for (const { trace } of runs) {
+  const flights: SentMessageRecord[] = [];
+  for (const run of runs) {
+    const { trace } = run;
     const end = trace.countAt(toUs);
     for (
       let event = Math.max(trace.countAt(fromUs), end - MAX_PACED_EVENTS);
@@ -37,6 +44,7 @@ export function paceMove(
       event++
     ) {
       const [us, sent] = [trace.timeUs(event), trace.messageOf(event)];
+      if (shown) flights.push(...listEventMessages(run, event));
       if (us < toUs) times.add(us);
       else if (sent >= 0) causeUs = Math.min(causeUs, trace.timeUs(trace.sent(sent).sentBy));
     }
@@ -46,12 +54,13 @@ export function paceMove(
     .sort((a, b) => a - b)
     .map((us, index, all) => {
       const spanUs = (all[index + 1] ?? toUs) - us;
-      const isTravel =
-        spanUs <= slowUs &&
-        (us >= causeUs || runs.some((run) => hasNotableMessageInFlight(run, us, slowUs)));
-      return { us, spanUs, kind: isTravel ? travel : WAIT, ms: 0 };
+      const isTravel = shown
+        ? flights.some(({ type, sentUs, dueUs }) => type in shown && sentUs <= us && us < dueUs)
+        : spanUs <= slowUs &&
+          (us >= causeUs || runs.some((run) => hasNotableMessageInFlight(run, us, slowUs)));
+      return { us, spanUs, kind: isTravel ? travel : wait, ms: 0 };
     });
-  for (const kind of [travel, WAIT]) {
+  for (const kind of [travel, wait]) {
     const own = stretches.filter((one) => one.kind === kind);
     const totalUs = own.reduce((sum, { spanUs }) => sum + spanUs, 0);
     const msPerUs = Math.min(kind.perDelayMs / delayUs, kind.maxMs / totalUs);

@@ -12,6 +12,7 @@ import {
 import { useApp, useGuide } from '../../state/context/appContext';
 import { getLessonStore } from '../../state/stores/lessonStore';
 import './lessonGrids.css';
+import './beatWords.css';
 import './puzzleGrids.css';
 
 export { PuzzleReplay } from '../../features/lesson/puzzle/PuzzleReplay';

@@ -74,7 +74,10 @@ export class StageRenderer {
     if (view.width <= 0 || view.height <= 0) return false;
     const rests = (view.resting !== undefined && run.playhead.event > 0) || holdsMessages(run);
     const isDeclared =
-      hasDeclaredLayout(run.algorithm) || hasLogCards(run) || hasLogGrid(run) || !!view.seenBy;
+      hasDeclaredLayout(run.algorithm) ||
+      hasLogCards(run) ||
+      hasLogGrid(run) ||
+      !!(view.seenBy ?? view.beat);
     if (!rests && !isDeclared) this.figureLoad = null;
     else if (this.awaitsFigures()) return true;
     if (isDeclared && figures === null) throw this.figureLoad as Error;

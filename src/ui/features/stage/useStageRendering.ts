@@ -106,6 +106,7 @@ function getCurrentView(
     isBare: mutable.isBare,
     resting,
     chooseLayout: guide.chooseLayout,
+    beat: guide.beat,
     expectsWrite: guide.expectsWrite,
     selected: node,
     gathered: partitionGroup,
@@ -126,6 +127,9 @@ const fitBareDrawing = ({ clientWidth, clientHeight }: Element): number =>
     Math.max(1, clientHeight / BARE_HEIGHT_PX),
   );
 
+/** A beat has little in it, so it is enlarged where the view is larger than this. */
+const [BEAT_WIDTH_PX, BEAT_HEIGHT_PX] = [560, 470];
+
 /** Paints on every frame. Returns a function that stops painting. */
 function startPainting(
   app: App,
@@ -139,7 +143,11 @@ function startPainting(
   const { session, frames, stores, guide } = app;
   const measure = (): void => {
     const fit = mutable.isBare ? fitBareDrawing(svg) : Infinity;
-    const unit = Math.min(fit, getStageScale(svg.clientWidth, guide.getState().isProjected));
+    const { isProjected, beat } = guide.getState();
+    const fill = beat
+      ? Math.min(svg.clientWidth / BEAT_WIDTH_PX, svg.clientHeight / BEAT_HEIGHT_PX)
+      : 0;
+    const unit = Math.min(fit, Math.max(fill, getStageScale(svg.clientWidth, isProjected)));
     mutable.unit = unit;
     mutable.width = svg.clientWidth / unit;
     mutable.height = svg.clientHeight / unit;
@@ -179,8 +187,8 @@ function startPainting(
   const wakeAtRest = stores.player.subscribe(({ playing, moving }, before) => {
     if (playing !== before.playing || moving !== before.moving) wake();
   });
-  const remeasure = guide.subscribe(({ isProjected }, before) => {
-    if (isProjected !== before.isProjected) measure();
+  const remeasure = guide.subscribe(({ isProjected, beat }, before) => {
+    if (isProjected !== before.isProjected || !beat !== !before.beat) measure();
   });
   return () => {
     off();

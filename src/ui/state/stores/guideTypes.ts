@@ -3,6 +3,7 @@
  * what Next, Back and a fault do. Shared code asks the guide, and not which feature is running.
  */
 import type { NodeLayoutChooser } from '../../../drawing/layout/nodeLayout';
+import type { BeatView } from '../../../drawing/types';
 import type { FigureSubject } from '../../../drawing/step-figure/types';
 import type { CommandAction, NodeId } from '../../../engine/protocol';
 import type { LoadedLesson, QuestionResponse, SceneDryRun } from '../../../lessons';
@@ -128,6 +129,7 @@ interface Appearance {
   /** True if the runs that the user opens are candidates for a lesson's scenes. */
   readonly collectsScenes: boolean;
   readonly chooseLayout?: NodeLayoutChooser | undefined;
+  readonly beat?: BeatView | undefined;
   /** What the cluster view tells while the run stands still, if not the step at the playhead. */
   readonly figure?: FigureSubject | undefined;
 }

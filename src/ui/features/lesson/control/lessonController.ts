@@ -23,6 +23,7 @@ import { saveProgress } from './saveProgress';
 import { findEarlierResponse } from './sceneAnswers';
 import { loadSceneRun, playStep } from './sceneRun';
 import {
+  getBeat,
   isHomework,
   isPuzzleScene,
   isStudentHomework,
@@ -87,13 +88,14 @@ export function goToLessonSceneEnd(app: App, at: number): void {
   if (active !== null) void openScene(app, active, at, { seen: !isStudentHomework(active) });
 }
 
-/** A step opens on the picture that its text describes, instead of playing again. */
+/** A step opens on the picture that its text describes, instead of playing again. A beat plays again. */
 export function goToPreviousScene(app: App): void {
   const { active } = getLessonStore(app).getState();
   if (active === null) return;
   const at = active.at - 1;
-  const seen = isNarratedStep(active.loaded.lesson.scenes, at) && !isRunWithheld({ ...active, at });
-  void openScene(app, active, at, { seen });
+  const previous = { ...active, at };
+  const isStep = isNarratedStep(active.loaded.lesson.scenes, at) && !getBeat(previous);
+  void openScene(app, active, at, { seen: isStep && !isRunWithheld(previous) });
 }
 
 /** Restarts the open scene, with its question unanswered. */
@@ -216,7 +218,8 @@ async function openScene(
   });
   // A saved attempt may already solve the task.
   if (playhead !== undefined) updateLessonProgress(app);
-  const playsAtOnce = opened.isNarrated && scene.scene.continues && !isRunWithheld(opened);
+  const isStep = opened.isNarrated && (scene.scene.continues ?? getBeat(opened));
+  const playsAtOnce = isStep && !isRunWithheld(opened);
   // Opening the run may have started or ended a comparison.
   if (didOpen && last === null && playsAtOnce && !waits) playStep(getActiveApp(learn));
 }

@@ -9,6 +9,7 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { getLessonAsWritten, isAwaitingAnswer } from '../../../state/stores/lessonStore';
 import { isKeyWithheld } from '../../../state/stores/ownHomework';
 import {
+  getBeat,
   isHomework,
   isMinimal,
   isRunWithheld,
@@ -39,6 +40,7 @@ export const createLessonGuide =
     const isSolving = hasTask && phase !== 'seen';
     const isOpen = (hasTask || scene?.ask !== undefined) && ['opens', 'stands'].includes(phase);
     const isUnsolved = isOpen || isSolving || isHomework(active) || isTestRunning(active);
+    const beat = getBeat(active);
     return {
       ...below,
       audience: 'student',
@@ -79,6 +81,7 @@ export const createLessonGuide =
       // The result of an attempt shows without pressing Play.
       ...(isSolving && { afterFault: 'play' }),
       chooseLayout: chooseLessonNodeLayout,
+      beat: beat && { names: beat, fromUs: run?.from?.us ?? Infinity },
       figure: isOpen ? { of: 'question' } : undefined,
       ...(isSolving &&
         getAllowedActions(scene) && {

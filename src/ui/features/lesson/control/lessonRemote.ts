@@ -6,6 +6,7 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { getLessonStore, isAwaitingAnswer } from '../../../state/stores/lessonStore';
 import { playPastQuestion, setAnswerRevealed } from './sceneAnswers';
 import {
+  getBeat,
   isHomework,
   isPractice,
   isPuzzleScene,
@@ -68,10 +69,12 @@ export function createLessonRemote(
     next(app) {
       if (isWaiting(app)) return;
       const { moving, playing } = app.stores.player.getState();
-      if (moving) return app.controls.finishAnimation();
+      // Nobody has to wait for a beat. Only a lecturer goes through its question step by step.
+      const isBeat = getBeat(active) && !(run?.scene.scene.ask && isLecture(app, active));
+      if (moving && !isBeat) return app.controls.finishAnimation();
       if (isAttempting(app, active) && !isAtRunEnd(app.session))
         return playing ? below.next(app) : app.controls.play();
-      if (phase !== 'failed' && continueScene(app, active)) return;
+      if (phase !== 'failed' && !isBeat && continueScene(app, active)) return;
       // Practice has no end screen.
       const last = loaded.scenes.length - (isPractice(active) ? 1 : 0);
       if (questionIndex !== null || at < last) goTo(app, questionIndex ?? at + 1);

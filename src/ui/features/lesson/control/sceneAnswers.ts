@@ -8,12 +8,13 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { isAwaitingAnswer, getLessonStore } from '../../../state/stores/lessonStore';
 import { saveProgress, saveResult } from './saveProgress';
 import {
+  getBeat,
   isPractice,
   isStudentHomework,
   isTestRunning,
   usesExerciseSheet,
 } from './sceneDisplayRules';
-import { loadSceneRun } from './sceneRun';
+import { loadSceneRun, playStep } from './sceneRun';
 import { isPresenting } from '../../../state/stores/presentationStore';
 
 /** Returns the answer to show in a reopened scene. A presenter always gets the open question. */
@@ -70,8 +71,11 @@ export async function answerQuestion(app: App, response: QuestionResponse): Prom
 }
 
 export async function playPastQuestion(app: App): Promise<void> {
-  if (getLessonStore(app).getState().active?.run?.isStill) setAnswerRevealed(app, true);
-  else if (await playSceneWithoutAnswering(app)) app.controls.play();
+  const { active } = getLessonStore(app).getState();
+  if (active?.run?.isStill) return setAnswerRevealed(app, true);
+  if (!active || !(await playSceneWithoutAnswering(app))) return;
+  if (getBeat(active)) playStep(app);
+  else app.controls.play();
 }
 
 /**

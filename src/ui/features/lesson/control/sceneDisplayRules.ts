@@ -65,10 +65,13 @@ export const isPuzzleScene = ({ loaded, at }: Position): boolean =>
 export const isTextOnly = ({ loaded, at }: Position): boolean =>
   loaded.lesson.scenes[at]?.textOnly === true;
 
-export function isMinimal({ loaded, at }: Position): boolean {
-  const scene = loaded.scenes[at];
-  return scene !== undefined && getSceneView(scene)?.minimal === true;
-}
+const getView = ({ loaded, at }: Position): LessonScene['show'] =>
+  loaded.scenes[at] && getSceneView(loaded.scenes[at]);
+
+export const getBeat = (active: Position) => getView(active)?.beat;
+
+export const isMinimal = (active: Position): boolean =>
+  getView(active)?.minimal === true || getBeat(active) !== undefined;
 
 const isExercise = ({ loaded, at }: Position): boolean =>
   loaded.scenes[at]?.scenario.timing === 'textbook';
@@ -90,9 +93,10 @@ export const needsGivens = (active: Position): boolean =>
     isRunWithheld(active));
 
 /** True if there is nothing to replay or retry. It predicts that while the scene opens, so that no button flickers. */
-export function isStillPicture({ run, isNarrated, loaded, at }: ActiveLesson): boolean {
+export function isStillPicture(active: ActiveLesson): boolean {
+  const { run, isNarrated, loaded, at } = active;
   const { rules, continues, ask } = loaded.lesson.scenes[at] ?? {};
-  if (ask) return false;
+  if (ask || getBeat(active)) return false;
   return run?.isStill ?? (isNarrated === true && (rules !== undefined || !continues));
 }
 

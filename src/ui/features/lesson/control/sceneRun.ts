@@ -53,8 +53,8 @@ export function playStep(app: App): void {
   const { run } = getLessonStore(app).getState().active ?? {};
   if (!run?.until) return;
   if (session.scenario.view?.pace !== undefined && !prefersReducedMotion()) return controls.play();
-  const toUs = run.until.us;
-  const { durationMs, getUs } = paceMove([run.run], session.playhead.us, toUs, MAX_STEP_TRAVEL_MS);
+  const [fromUs, toUs, beat] = [session.playhead.us, run.until.us, getSceneView(run.scene)?.beat];
+  const { durationMs, getUs } = paceMove([run.run], fromUs, toUs, MAX_STEP_TRAVEL_MS, beat);
   controls.animate({
     toUs,
     getUs,

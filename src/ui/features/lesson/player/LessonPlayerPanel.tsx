@@ -10,6 +10,7 @@ import { useStore } from 'zustand';
 import { isScormPackage } from '../../../lib/detectHosting';
 import { useLayoutFlag } from '../../../lib/useLayoutFlag';
 import { useApp, useGuide } from '../../../state/context/appContext';
+import { useLessonLayout } from '../../../state/context/lessonLayout';
 import { ActionButton } from '../../actions/ActionButton';
 import { Button } from '../../../components/Button';
 import { lessonPlayerTexts } from '../../../../i18n/en/learn/lessonPlayer';
@@ -30,6 +31,7 @@ import { useAttemptReport } from './useAttemptReport';
 import { ReviewEndScreen } from './ReviewEndScreen';
 import { SceneBody } from './SceneBody';
 import {
+  getBeat,
   isMinimal,
   isPractice,
   isSheetShown,
@@ -42,6 +44,7 @@ import { fillsPage } from '../control/sceneLayout';
 import { CheckAnswerButton } from './AnswerForm';
 import { LessonSceneQuestion } from './SceneQuestion';
 import { TestNavigation, TestQuestion } from './TestQuestion';
+import { useBeatInput } from './useBeatInput';
 import { useFocusOnNext, useLessonProgress } from './useLessonEffects';
 import { NextActivities } from '../../syllabus/NextActivities';
 import { getLessonStore } from '../../../state/stores/lessonStore';
@@ -79,6 +82,9 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
   const root = useFocusOnNext(activeLesson);
   const report = useAttemptReport(activeLesson);
   useLayoutFlag('minimal-scene', isMinimal(activeLesson));
+  const isBeat = useLessonLayout() === 'focused' && getBeat(activeLesson) !== undefined;
+  useLayoutFlag('beat', isBeat);
+  useBeatInput(activeLesson, isBeat);
   const { loaded, at } = activeLesson;
   const scene = loaded.lesson.scenes[at];
   const isFullPage = fillsPage(activeLesson);
@@ -94,6 +100,7 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
       aria-labelledby="lesson-title"
       tabIndex={-1}
       data-terms
+      data-replied={Boolean(report ?? activeLesson.solved ?? activeLesson.response)}
       data-full-page={isFullPage}
       data-offers-next={isPracticeAnswered(activeLesson)}
       onKeyDown={(event) => handleOptionKey(app, event)}
@@ -116,7 +123,10 @@ function LessonView({ activeLesson }: { readonly activeLesson: ActiveLesson }): 
       ) : (
         <>
           {/* The focus stays on Next between steps, so nothing else would read the new text aloud. */}
-          <div className="lesson__live" aria-live={activeLesson.isNarrated ? 'polite' : undefined}>
+          <div
+            className="lesson__live"
+            aria-live={activeLesson.isNarrated || isBeat ? 'polite' : undefined}
+          >
             <div
               key={`${at} ${activeLesson.instance?.key}`}
               className="lesson__body"
@@ -148,13 +158,14 @@ function LessonNavigation({ activeLesson, report }: AttemptProps): ReactNode {
   const isLast = at === loaded.scenes.length - 1;
   const { ask, task, continues } = loaded.lesson.scenes[at] ?? {};
   const isWatched = phase === 'plays' && !task && (!ask || activeLesson.response !== null);
+  const isBeat = getBeat(activeLesson) !== undefined;
   const isChecked = activeLesson.response !== null && usesExerciseSheet(activeLesson);
   const isUnanswered = ask !== undefined && (phase === 'opens' || phase === 'stands') && !isChecked;
   // On a phone, the end of a sheet's answer form can be out of view.
   const offersCheck = isUnanswered && ask.options === undefined && isSheetShown(activeLesson);
   // The buttons must not change while a step opens and plays.
-  const isStep = isNarrated === true && (continues === true || phase === 'opens');
-  const isDone = phase === 'seen' || isChecked || isStep;
+  const isStep = isNarrated === true && (continues === true || phase === 'opens' || isBeat);
+  const isDone = phase === 'seen' || isChecked || isStep || (isBeat && isWatched);
   const isFinished = isDone || isWatched;
   // Practice has no end, so after its last question the way on is another instance.
   const isLastPractice = isLast && isPractice(activeLesson);

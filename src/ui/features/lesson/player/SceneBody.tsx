@@ -12,6 +12,7 @@ import { LessonText } from './LessonText';
 import { PlaySceneButton } from './PlaySceneButton';
 import {
   compareWithPreviousScene,
+  getBeat,
   isRunWithheld,
   isSheetShown,
   needsGivens,
@@ -113,7 +114,9 @@ export function SceneBody({ activeLesson, report, Question }: Props): ReactNode 
       {task !== undefined && (
         <LessonSceneTask activeLesson={activeLesson} report={report} run={run} task={task} />
       )}
-      {isOnlyWatched && !continues && <WatchPrompt activeLesson={activeLesson} />}
+      {isOnlyWatched && !continues && !getBeat(activeLesson) && (
+        <WatchPrompt activeLesson={activeLesson} />
+      )}
       <EarlierRules activeLesson={activeLesson} />
     </>
   );

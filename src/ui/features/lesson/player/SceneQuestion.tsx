@@ -22,7 +22,7 @@ import { pageStore } from '../../../state/stores/globalUiStore';
 import { AnswerFeedback, MissHint } from './AnswerFeedback';
 import { AnswerForm, CheckAnswerButton } from './AnswerForm';
 import type { QuestionProps as Props } from './SceneBody';
-import { isPractice, isSheetShown, usesExerciseSheet } from '../control/sceneDisplayRules';
+import { getBeat, isPractice, isSheetShown, usesExerciseSheet } from '../control/sceneDisplayRules';
 import { PlaySceneButton } from './PlaySceneButton';
 import { MessageCount } from './MessageCount';
 import { LessonText } from './LessonText';
@@ -57,6 +57,7 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
       {isOpen &&
         ask.options !== undefined &&
         !miss &&
+        !getBeat(activeLesson) &&
         !isSheetShown(activeLesson) &&
         !scene.scene.freePlay && <p className="note">{t('lesson.choose')}</p>}
       <div role="status">
@@ -70,7 +71,7 @@ export function LessonSceneQuestion({ activeLesson, run, ask }: Props): ReactNod
       {isChecked && usesExerciseSheet(activeLesson) && phase !== 'plays' && (
         <ExerciseFollowUps activeLesson={activeLesson} run={run} />
       )}
-      {phase === 'plays' && (
+      {phase === 'plays' && !getBeat(activeLesson) && (
         <div className="row lesson__follow-ups">
           <PlaySceneButton label={t('lesson.goOn')} staysInView={!isChecked} />
           {until !== null && (

@@ -31,11 +31,14 @@ export function TaskActionButtons({
 }
 
 function TaskActionButton({
-  action: { words, icon, choices },
+  action: { words, icon, choices: all },
 }: {
   readonly action: TaskAction;
 }): ReactNode {
-  const { controls, stores } = useApp();
+  const { controls, stores, session, guide } = useApp();
+  // In a beat, only the candidates can be chosen, and a tap on one is enough.
+  const isBeat = guide.getState().beat !== undefined;
+  const choices = all.filter(({ node }) => !isBeat || !node || session.world.node(node).candidate);
   const { t } = useTranslation();
   const labels = useActionLabels();
   const trigger = useRef<HTMLButtonElement>(null);
@@ -57,7 +60,7 @@ function TaskActionButton({
     setOpen(false);
     if (resumesOnClose.current) controls.play();
   };
-  useNodeClickBehindMenu(isOpen, (node) => {
+  useNodeClickBehindMenu(isOpen || isBeat, (node) => {
     const choice = choices.find((one) => one.node === node);
     if (choice === undefined) return;
     choose(choice);

@@ -11,7 +11,7 @@ import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { isAwaitingAnswer } from '../../../state/stores/lessonStore';
 import type { AttemptReport } from '../control/reportAttempt';
 import { reportAttempt } from '../control/reportAttempt';
-import { isHomework, isPuzzleScene } from '../control/sceneDisplayRules';
+import { getBeat, isHomework, isPuzzleScene } from '../control/sceneDisplayRules';
 import { getLessonTaskState } from '../control/sceneProgress';
 
 /** Returns null before an attempt, while it is being played ahead, and once the task is solved. */
@@ -41,5 +41,11 @@ export function useAttemptReport(active: ActiveLesson): AttemptReport | null {
   );
   const forecast = useAsyncValue(lookAhead);
   if (forecast === null || run === null || task === undefined) return null;
-  return reportAttempt(t, session, { ...task, text: run.fill(task.text) }, forecast, acts);
+  const report = reportAttempt(t, session, { ...task, text: run.fill(task.text) }, forecast, acts);
+  if (report === null || !getBeat(active)) return report;
+  // A beat takes one move, and its hint is the reply to a wrong one.
+  const details = run.fill(task.hint ?? '');
+  return report.verdict === 'willSolve'
+    ? null
+    : { verdict: 'failed', headline: t('task.failed'), details, ahead: null };
 }

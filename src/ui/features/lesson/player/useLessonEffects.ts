@@ -5,6 +5,7 @@ import { useApp, useSessionTick } from '../../../state/context/appContext';
 import { useLessonLayout } from '../../../state/context/lessonLayout';
 import type { ActiveLesson } from '../../../state/stores/lessonStore';
 import { findMiss } from '../control/sceneAnswers';
+import { getBeat } from '../control/sceneDisplayRules';
 import { updateLessonProgress } from '../control/sceneProgress';
 
 /** Notifies the lesson controller of every change to the run. */
@@ -20,6 +21,7 @@ export function useFocusOnNext(activeLesson: ActiveLesson) {
   const { at, phase, response, isNarrated, run } = activeLesson;
   const miss = findMiss(activeLesson);
   const isStep = isNarrated && run?.scene.scene.continues;
+  const isBeat = getBeat(activeLesson) !== undefined;
   const root = useRef<HTMLDivElement>(null);
   const layout = useLessonLayout();
   useEffect(() => {
@@ -36,11 +38,12 @@ export function useFocusOnNext(activeLesson: ActiveLesson) {
     if (isStep && activeElement?.matches('.lesson__ways *, .lesson__body *')) return;
     if (miss && activeElement?.matches('input')) return;
     // Focusing an answer field would open a phone's keyboard before the question has been read.
-    const next = root.current?.querySelector('.answer-field')
+    // In a beat, Space goes on, so it must not choose an answer.
+    const next = root.current?.querySelector(isBeat ? '[data-option]' : '.answer-field')
       ? null
       : root.current?.querySelector<HTMLElement>('[data-option], .button--primary:not([form])');
     (next ?? root.current)?.focus({ preventScroll: true });
-  }, [at, phase, response, miss, isStep, layout]);
+  }, [at, phase, response, miss, isStep, isBeat, layout]);
   return root;
 }
 

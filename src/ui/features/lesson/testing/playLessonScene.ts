@@ -28,12 +28,15 @@ const LESSON_SCREENS = {
   laptop: { width: 888, height: 520, heightWithBug: 491, captionChars: 176 },
 };
 
+/** A beat has more room, and is enlarged on a laptop. These sizes are in drawing units. */
+const BEAT_SCREENS = { phone: { width: 390, height: 360 }, laptop: { width: 580, height: 470 } };
+
 export type LessonScreen = keyof typeof LESSON_SCREENS;
 
 export interface SceneMoment {
   readonly getCaption: (screen: LessonScreen) => string;
   readonly draw: (screen: LessonScreen) => StageScene;
-  /** Lists the indexes of the messages that are on their way to another node. */
+  /** Lists the indexes of the messages that are on their way to another node. In a beat, only those that it names. */
   readonly listInFlight: () => readonly number[];
 }
 
@@ -59,6 +62,7 @@ export function playLessonScene(
   const session = createSession({ ...scenario, view: getSceneView(loaded) ?? {} }, algorithm);
   const run = startSceneDryRun(loaded, session);
   while (!(scene.task && run.from) && !run.advance());
+  const names = getSceneView(loaded)?.beat;
   const translate = createPhraseTranslator(i18next, session.algorithm);
 
   const createMoment = (position: Playhead, hasCaption: boolean): SceneMoment => {
@@ -87,13 +91,22 @@ export function playLessonScene(
         named: [...captionWords].filter((word) => session.world.ids.includes(word)),
         chooseLayout: chooseLessonNodeLayout,
         resting: { of: position === run.from && (scene.ask ?? scene.task) ? 'question' : 'step' },
+        ...(names && {
+          ...BEAT_SCREENS[screen],
+          seenBy: scene.show?.seenBy,
+          beat: { names, fromUs: run.from!.us },
+        }),
         words: createAlgorithmTranslator(i18next.t, () => session.algorithm),
       });
       return buildStageScene(session, view, createStageSceneCache());
     };
     const listInFlight = (): readonly number[] => {
       seekSessionToPosition(session, position);
-      return session.flights().flatMap(({ from, to, sent }) => (from === to ? [] : sent));
+      return session
+        .flights()
+        .flatMap(({ from, to, sent, message }) =>
+          from === to || (names && !names[message.type]) ? [] : sent,
+        );
     };
     return { getCaption, draw, listInFlight };
   };
@@ -102,7 +115,7 @@ export function playLessonScene(
     ...loaded,
     moments: scene.task ? [start] : [start, createMoment(run.until!, true)],
     nodeCount: session.world.ids.length,
-    hasStore: session.algorithm.presentation.store !== undefined,
+    hasStore: session.algorithm.presentation.store !== undefined && !names,
     hasLogGrid: layOutLogGrid(session, LESSON_SCREENS.laptop) !== null,
   };
 }

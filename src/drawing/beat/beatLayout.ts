@@ -1,0 +1,107 @@
+/** The picture of a beat. It keeps only what the beat names, so a newcomer sees nothing unexplained. */
+import type { RecordCard } from '../../engine/protocol';
+import { groupBy } from '../../lib/collections/groupBy';
+import { listSidePanels } from '../../measure/sidePanels';
+import type { RunView } from '../../session/types';
+import { buildPaperMark } from '../backgroundMarks';
+import { buildTag } from '../declared/figures';
+import { getStore } from '../declared/store/storeCard';
+import type { DeclaredLayout } from '../declared/types';
+import type { FigureTagMark } from '../figureTypes';
+import { buildCountdownMark } from '../nodes/countdownBars';
+import { formatRecordText } from '../records/recordTexts';
+import type { BeatView, NodeDrawingData, StageViewOptions } from '../types';
+import { arrangeBeat, getKindGlyph } from './arrangeBeat';
+import { nameMessage, toPill } from './beatMessages';
+
+function simplifyCandidate(node: NodeDrawingData, { names }: BeatView): NodeDrawingData {
+  const { id, up, paused, glyph, seated, elected, label } = node;
+  if (label === null) return node;
+  const role = glyph !== 'crown' ? '' : seated || elected ? 'Leader' : 'Thinks it leads';
+  // Votes belong to a term, so they come with it.
+  const hasTerms = Object.hasOwn(names, node.badge.split(' ')[0]!);
+  const ring = hasTerms || node.ring?.kind !== 'voters' ? node.ring : null;
+  const simple = {
+    title: up ? (paused ? 'Paused' : role) : 'Crashed',
+    badge: hasTerms ? node.badge : '',
+    tally: ring?.kind === 'voters' ? label.tally : null,
+    chips: label.chips.filter(
+      ({ what, text }) => what === 'count' || (hasTerms && !text.endsWith(id)),
+    ),
+    note: Object.hasOwn(names, id) && ring?.kind !== 'voters' ? names[id]! : '',
+  };
+  const omitted = { belief: null, cells: null, countdown: null, statement: null };
+  return { ...node, ring, plate: null, label: { ...label, ...omitted, ...simple } };
+}
+
+/** Draws a customer or a service as an icon with its name. A store also says whom it has made the leader. */
+function simplifyHelper(run: RunView, node: NodeDrawingData, title: string): NodeDrawingData {
+  const rows = getStore(run)?.nodes.includes(node.id) ? getStore(run)!.card.rows : [];
+  const { owner, countdown } = rows.find(({ status }) => status === 'leading') ?? {};
+  const bar = countdown && !run.scenario.view?.minimal ? buildCountdownMark(run, countdown) : null;
+  const statement = { title, isAlarm: false, note: owner ? `leader: ${owner}` : '', bar };
+  const label = node.label && { ...node.label, tally: null, statement };
+  return { ...node, isIcon: true, glyph: 'plain', ring: null, label };
+}
+
+/** A ledger is a stack of tags beside its node, in which equal rows share one. */
+function drawLedger(card: RecordCard, node: NodeDrawingData, view: StageViewOptions) {
+  const format = (text?: RecordCard['title']): string => formatRecordText(text, view.words);
+  const lines = [...groupBy(card.rows.toReversed(), (row) => format(row.value)).values()].map(
+    (rows) => {
+      const { status, warning, value } = rows[0]!;
+      const owners = rows.map(({ owner }) => owner).toReversed();
+      const verb = format(status === 'deleted' ? warning : card.columns?.owner).toLowerCase();
+      const detail = value ? `, ${format(card.columns?.value).toLowerCase()} ${format(value)}` : '';
+      return {
+        text: `${verb} ${owners.join(', ')}${detail}`,
+        isAlarm: status === 'deleted',
+      };
+    },
+  );
+  if (card.alarm) lines.push({ text: format(card.alarm).toLowerCase(), isAlarm: true });
+  return lines.map(({ text, isAlarm }, at): FigureTagMark => {
+    const x = node.x + node.radius + buildTag(text, node, 13).box.w / 2;
+    const tag = buildTag(text, { x, y: node.y + 24 * at - 2 }, 13);
+    return { ...tag, text: { ...tag.text, tone: isAlarm ? 'alarm' : 'ink' } };
+  });
+}
+
+export const beatLayout: DeclaredLayout = (run, view) => {
+  const { beat } = view;
+  if (beat === undefined) return null;
+  return {
+    key: run.world.ids.map((id) => run.world.node(id).candidate || beat.names[id]).join(),
+    arrange: () => arrangeBeat(run, view, beat),
+    draw: ({ cast, plan }, { nodes, messages, breaks, links, ties }) => {
+      const ledgers = listSidePanels(run).flatMap(({ nodes: [id], card }) =>
+        nodes.flatMap((node) => (card && node.id === id ? drawLedger(card, node, view) : [])),
+      );
+      // The people who wait for a node are stacked above it.
+      const queues = nodes.flatMap(({ id, x, y, radius }) =>
+        ties
+          .filter(({ from, to }) => from === id && getKindGlyph(run, to) === 'person')
+          .map((_, at) => buildTag('waiting', { x, y: y - 2.3 * radius - 24 * at }, 13)),
+      );
+      const named = messages.filter(({ sent }) => nameMessage(run, beat, sent));
+      return {
+        nodes: nodes.map((one) =>
+          one.candidate
+            ? simplifyCandidate(one, beat)
+            : simplifyHelper(run, one, beat.names[one.id]!),
+        ),
+        messages: view.isBare
+          ? []
+          : named.map((dot) => toPill(dot, nameMessage(run, beat, dot.sent))),
+        breaks: view.resting ? [] : breaks.filter(({ sent }) => nameMessage(run, beat, sent)),
+        // A single server gets a disc too, which stands for its cluster.
+        paper: buildPaperMark({ ...cast!, main: run.world.ids }, plan),
+        figures: { lines: [], tags: [...ledgers, ...queues], texts: [] },
+        links: links.filter(({ a, b }) => [a, b].every((id) => run.world.node(id).candidate)),
+        ties: [],
+        folded: [],
+        centerText: null,
+      };
+    },
+  };
+};
