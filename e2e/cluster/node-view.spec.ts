@@ -35,7 +35,7 @@ test(
 );
 
 test('a lesson’s view has no heading but its own', FULL, async ({ page }) => {
-  await page.goto('./#learn=course/ten-minutes&scene=5');
-  await expect(page.getByRole('heading', { name: 'What n1 knows' })).toBeVisible();
+  await page.goto('./#learn=course/story&scene=8');
+  await expect(page.getByRole('heading', { name: 'What n1 knows' })).toHaveCount(3);
   await expect(page.getByRole('heading', { name: 'Bully' })).toHaveCount(0);
 });

@@ -354,6 +354,53 @@ test.describe('on a small phone', () => {
   );
 });
 
+test.describe('on a small phone', () => {
+  test.use({ viewport: { width: 390, height: 660 } });
+
+  test(
+    'the story goes on by key and by tap, and its tasks take gestures',
+    FULL,
+    async ({ page }) => {
+      const conclave = new ConclavePage(page);
+      const { sceneList } = new LessonPage(conclave);
+      const body = page.locator('.lesson__body');
+      const tap = (id: string) => conclave.node(id).locator('.node-disc').click({ force: true });
+      await page.goto('./#learn=course/story&scene=3');
+      await expect(page.locator('.stage-svg')).toContainText('Database');
+      await expect(page.locator('.legend, .page__time').filter({ visible: true })).toHaveCount(0);
+      await tap('n1');
+      await expect(conclave.button('Three times')).toBeVisible();
+      await tap('n1');
+      await page.keyboard.press('Space');
+      await expect(sceneList).toHaveText('5 of 30');
+      await expect(conclave.button('Next')).toBeFocused();
+      await page.keyboard.press('ArrowRight');
+
+      await expect(conclave.button('Crash')).toBeVisible();
+      await conclave.button('Crash').click();
+      await expect(page.getByRole('menuitem')).toHaveText(['n1', 'n2', 'n3']);
+      await page.getByRole('menuitem', { name: 'n1' }).click();
+      await expect(body).toContainText('That was not the leader');
+      await conclave.button('Retry').click();
+      await expect(conclave.button('Crash')).toBeVisible();
+      await tap('n3');
+      await expect(body).toContainText('This election is called Bully');
+
+      await conclave.button('Next').click();
+      await expect(conclave.button('I cannot tell')).toBeInViewport({ ratio: 1 });
+      expect(await body.evaluate((one) => one.scrollHeight - one.clientHeight)).toBe(0);
+
+      await page.goto('./#learn=course/story&scene=9');
+      await expect(conclave.button('Isolate')).toBeVisible();
+      await page.mouse.move(60, 190);
+      await page.mouse.down();
+      await page.mouse.move(250, 390, { steps: 4 });
+      await page.mouse.up();
+      await expect(body).toContainText('You made a partition');
+    },
+  );
+});
+
 test('the story leads to a cluster that is running', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await page.goto('./#learn=course/ten-minutes&scene=12');

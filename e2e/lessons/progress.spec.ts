@@ -55,12 +55,12 @@ test(
     };
 
     await test.step('the finished story is reopened, and moves by link', async () => {
-      await page.goto('./#learn=course/ten-minutes&scene=12');
+      await page.goto('./#learn=course/story&scene=30');
       await first.button('Finish').click();
       await expect(lesson.title).toHaveText(LESSON_END_HEADING);
       await lesson.exit.click();
       await learn.activity('Leader election in ten minutes').click();
-      await expect(lesson.sceneList).toHaveText('1 of 12');
+      await expect(lesson.sceneList).toHaveText('1 of 30');
       await lesson.exit.click();
       await expect(learn.nextCard).toContainText('Unit 1');
       await inFreshBrowser(browser, await copyLink(), async (second) => {

@@ -1,4 +1,5 @@
 /** The two editions of the lecture "Five ways to elect a leader". */
+import { FORMER_STORY as STORY } from './formerStory';
 import {
   BULLY_CASES,
   CHUBBY_CASES,
@@ -11,7 +12,6 @@ import {
 import { AT_A_GLANCE, REQUIREMENTS, SYSTEM_MODELS, TITLES } from './fiveWaysSlides';
 import type { Lecture, OwnScene } from './lectureSections';
 
-const STORY = 'course/ten-minutes';
 const FIRST_PART = { reuse: 'The problem', through: 'The rules' };
 
 /** Released slides link to these 64 scenes by number, so none may be added, removed or moved. */

@@ -1,5 +1,7 @@
 /** The order in which the built-in material is learned and taught. Titles come from the material itself. */
 
+import { STORY_ID } from './formerStory';
+
 export interface SyllabusTopic {
   /** The ID of a built-in lesson. */
   readonly lesson: string;
@@ -23,7 +25,7 @@ export interface SyllabusUnit {
 }
 
 /** The way in for a newcomer. It belongs to no unit, so it has no score. */
-export const STORY = { lesson: 'course/ten-minutes', cover: 'A timeout is a guess' };
+export const STORY = { lesson: STORY_ID, cover: 'Two leaders' };
 
 const FIVE = 'The five main algorithms';
 const SYSTEMS = 'Real systems and their theory';

@@ -63,7 +63,7 @@ export const sceneAliases: Readonly<Record<string, Readonly<Record<string, reado
   'course/be-the-network': {
     'Elect n1': ['deliver messages by hand'],
   },
-  'course/ten-minutes': {
+  'course/story': {
     'Three servers': ['why elect', 'why need leader'],
     'You are n1': ['crashed or slow', 'frozen or crashed'],
     'What a leader costs': ['downsides', 'disadvantages'],

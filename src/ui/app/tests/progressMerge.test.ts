@@ -4,6 +4,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { backupTexts } from '../../../i18n/en/backup';
 import { initTranslations, registerUiTranslations } from '../../../i18n/initTranslations';
 import { loadBuiltInLesson } from '../../../lessons';
+import { FORMER_STORY } from '../../../lessons/formerStory';
 import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
 import { isPuzzle } from '../../../lessons/taskActionKinds';
 import { chooseRuns } from '../../../lib/testing/testDepth';
@@ -35,17 +36,19 @@ registerUiTranslations(backupTexts);
 installFakeBrowser();
 
 const PUZZLES = 'course/be-the-network';
-const STORY = 'course/ten-minutes';
+const STORY = 'course/story';
 
 /** Taken from the catalog and not from the syllabus, so a lesson that progress does not know of fails. */
 const lessons = await Promise.all(
-  (await loadLessonCatalog()).map(async ({ id, scenes }) => ({
-    opened: { id, loaded: await loadBuiltInLesson(id), instance: null, tried: {}, responses: {} },
-    id,
-    of: scenes.length,
-    levels: scenes.flatMap((scene, at) => (scene.task && isPuzzle(scene) ? at : [])),
-    questions: scenes.flatMap(({ ask }, at) => (ask ? at : [])),
-  })),
+  (await loadLessonCatalog())
+    .filter(({ id }) => id !== FORMER_STORY)
+    .map(async ({ id, scenes }) => ({
+      opened: { id, loaded: await loadBuiltInLesson(id), instance: null, tried: {}, responses: {} },
+      id,
+      of: scenes.length,
+      levels: scenes.flatMap((scene, at) => (scene.task && isPuzzle(scene) ? at : [])),
+      questions: scenes.flatMap(({ ask }, at) => (ask ? at : [])),
+    })),
 );
 type BuiltIn = (typeof lessons)[number];
 
@@ -223,7 +226,7 @@ describe('any sequence on two browsers', () => {
 
 describe('what a build of version 0.6 made', () => {
   const items = new Map([
-    [`completed.lesson.${STORY}`, 'true'],
+    ['completed.lesson.course/ten-minutes', 'true'],
     ['completed.lesson.bully', 'true'],
     ['latestActivity', '#learn=bully'],
     [

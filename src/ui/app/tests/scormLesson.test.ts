@@ -88,6 +88,23 @@ it('keeps the 4 of 4 points that Bully had in 0.3, and says so', async () => {
     });
 });
 
+it('keeps the score and the answers of the former story in a package of the new one', async () => {
+  const { lesson: former } = await loadBuiltInLesson('course/ten-minutes');
+  const { lesson: story } = await loadBuiltInLesson('course/story');
+  const tried = { 1: true, 4: true, 9: true };
+  const saved = (
+    await visit(former, { ...STARTED, of: 12, at: 9, furthest: 9, tried, solved: [3] })
+  ).save();
+  expect(saved).toMatchObject({ at: 9, score: 100 });
+  const replaced = await visit(story, saved);
+  expect(replaced.save()).toMatchObject({
+    at: 27,
+    tried: { 3: true, 6: true, 27: true },
+    solved: [5],
+  });
+  expect(await replaced.readScore()).toBe(100);
+});
+
 it('keeps what a partly finished lesson of 0.3 was worth', async () => {
   const saved = { ...STARTED, at: 2, furthest: 2, tried: { 0: true, 1: false } };
   expect(await (await visit(bully, saved)).readScore()).toBe(25);

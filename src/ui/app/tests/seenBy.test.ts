@@ -137,8 +137,8 @@ const SCENE = {
 };
 
 it('draws the story’s three views alike on the page, all without timers', async () => {
-  const tab = await openTab('#learn=course/ten-minutes');
-  goToLessonScene(tab.app, 4);
+  const tab = await openTab('#learn=course/story');
+  goToLessonScene(tab.app, 7);
   await settle();
   const views = getComparison(tab.app)!.sides.map(({ app }) =>
     readNodeKnowledge(app.session, 'n1', String),

@@ -3,6 +3,7 @@ import type { ReactNode } from 'react';
 import { useTranslation } from 'react-i18next';
 import { useLayoutFlag } from '../../lib/useLayoutFlag';
 import { useIsFirstScreen } from '../../state/persistence/useIsFirstScreen';
+import { STORY_ID } from '../../../lessons/formerStory';
 import { MaterialLink } from './MaterialLink';
 import './storyLink.css';
 
@@ -12,7 +13,7 @@ export function StoryLink(): ReactNode {
   useLayoutFlag('story-link', isShown);
   if (!isShown) return null;
   return (
-    <MaterialLink className="button story-link" to={{ kind: 'lesson', id: 'course/ten-minutes' }}>
+    <MaterialLink className="button story-link" to={{ kind: 'lesson', id: STORY_ID }}>
       <span>{t('invite.newcomer')}</span> {t('invite.story')}
     </MaterialLink>
   );

@@ -3,6 +3,7 @@
  * achievement is a flag that is never cleared, so any two records merge into their union.
  */
 import { createStore } from 'zustand/vanilla';
+import { toAchievementId } from '../../../lessons/formerStory';
 import type { Material } from '../../../scenario/links/shortLinks';
 import type { StoredFamily, StoredStore } from '../../lib/storedStore';
 import { createStoredFamily } from '../../lib/storedStore';
@@ -57,7 +58,7 @@ export const completedFlags = declareFlags('completed.');
 export const passedFlags = declareFlags('passed.');
 
 const getFlag = ({ kind, id }: Achievement): StoredStore<boolean> =>
-  kind === 'assignment' ? passedFlags.at(id) : completedFlags.at(`${kind}.${id}`);
+  kind === 'assignment' ? passedFlags.at(id) : completedFlags.at(`${kind}.${toAchievementId(id)}`);
 
 /** Changes whenever an achievement arrives, in this tab or another. */
 export const achievementRevisionStore = createStore<number>(() => 0);

@@ -2,6 +2,7 @@
 import type { LessonCatalogEntry } from '../../../lessons/lessonCatalog';
 import { getEntryOf } from '../../../scenario/library/algorithmEntries';
 import { loadLessonCatalog, loadPracticeCatalog } from '../../../lessons/lessonCatalog';
+import { FORMER_STORY } from '../../../lessons/formerStory';
 import type { LessonScene } from '../../../lessons/types';
 
 export interface SceneSummary {
@@ -42,9 +43,9 @@ function summarizeTopic({ id, algorithm, title, about }: LessonCatalogEntry): To
   return { id, algorithm, title, about };
 }
 
-export const builtInLessons: readonly LessonSummary[] = (await loadLessonCatalog()).map(
-  (lesson) => ({ ...summarizeTopic(lesson), scenes: summarizeScenes(lesson.scenes) }),
-);
+export const builtInLessons: readonly LessonSummary[] = (await loadLessonCatalog())
+  .filter(({ id }) => id !== FORMER_STORY)
+  .map((lesson) => ({ ...summarizeTopic(lesson), scenes: summarizeScenes(lesson.scenes) }));
 
 export const practiceTopics: readonly TopicSummary[] = (await loadPracticeCatalog()).map(
   summarizeTopic,

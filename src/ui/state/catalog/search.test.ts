@@ -31,7 +31,7 @@ const QUERIES: readonly (readonly [string, readonly string[], RegExp?])[] = [
   [
     'liveness',
     ['term:liveness', 'lesson:course/1-start-here'],
-    /term:(safety|property)|duel|majority-lost|lesson:(ring-highest-id|course\/ten-minutes)/,
+    /term:(safety|property)|duel|majority-lost|lesson:(ring-highest-id|course\/story)/,
   ],
   ['Garcia-Molina', [], /^bully\/original-|lesson:bully/],
   ['Ongaro', ['lesson:raft'], /^raft\/|lesson:raft-log/],

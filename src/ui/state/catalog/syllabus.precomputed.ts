@@ -48,6 +48,8 @@ const WORDS_PER_MINUTE = 100;
 const MINUTES = {
   puzzle: 2,
   scene: 0.5,
+  /** A beat plays while it is read. */
+  beat: 0.1,
   question: 2,
   exercise: 5,
   presentedStep: 0.5,
@@ -70,7 +72,8 @@ const listQuestions = (scenes: LessonCatalogEntry['scenes']): Activity['question
 function toLessonActivity({ id, title, about, scenes }: LessonCatalogEntry): Activity {
   const texts = scenes.flatMap(({ say, ask, task }) => [say, ask?.text, task?.text]);
   const words = texts.join(' ').split(/\s+/).length;
-  const playing = scenes.length * MINUTES.scene + scenes.filter(isPuzzle).length * MINUTES.puzzle;
+  const perScene = scenes.some(({ show }) => show?.beat) ? MINUTES.beat : MINUTES.scene;
+  const playing = scenes.length * perScene + scenes.filter(isPuzzle).length * MINUTES.puzzle;
   const minutes = roundUp(words / WORDS_PER_MINUTE + playing);
   const questions = listQuestions(scenes);
   const puzzles = scenes.every(isPuzzle) && ({ hasOnlyPuzzles: true } as const);

@@ -60,8 +60,8 @@ it('starts a newcomer with the ten-minute story, and then with unit 1', () => {
     return findActivityToContinue()?.id;
   };
   expect(story.minutes).toBe(10);
-  expect(continueWith()).toBe('course/ten-minutes');
-  expect(continueWith({ id: story.id, at: 3, of: 12 })).toBe('course/ten-minutes');
+  expect(continueWith()).toBe('course/story');
+  expect(continueWith({ id: story.id, at: 3, of: story.steps })).toBe('course/story');
   expect(continueWith(finish(story.id))).toBe('course/1-start-here');
   expect(continueWith({ id: 'paxos', at: 1, of: 5 })).toBe('paxos');
 });

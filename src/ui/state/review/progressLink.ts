@@ -1,4 +1,5 @@
 /** The link that carries results, achievements and places to another device: `#learn&progress=DATA.CHECKSUM`. */
+import { toAchievementId } from '../../../lessons/formerStory';
 import { hashText } from '../../../lib/rollingHash';
 import { decodeEscapes } from '../../../scenario/links/repairLink';
 import type { Material } from '../../../scenario/links/shortLinks';
@@ -65,7 +66,8 @@ const formatChecksum = (text: string): string => hashText(text).toString(36);
 const formatHash = (text: string): string => formatChecksum(text).slice(-5);
 const splitHashes = (hashes: unknown): readonly unknown[] =>
   Array.isArray(hashes) ? hashes : (typeof hashes === 'string' && hashes.match(/.{5}/g)) || [];
-const hashAchievement = ({ kind, id }: Achievement): string => formatHash(`${kind} ${id}`);
+const hashAchievement = ({ kind, id }: Achievement): string =>
+  formatHash(`${kind} ${toAchievementId(id)}`);
 
 const isStartedLesson = ({ id, at, of }: LessonProgress): boolean =>
   at > 0 && allActivities.some((one) => one.kind === 'lesson' && one.id === id && one.steps === of);

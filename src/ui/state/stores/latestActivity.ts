@@ -1,4 +1,5 @@
 /** Remembers the built-in material that the user last worked on, as its short link. */
+import { toCurrentLessonId } from '../../../lessons/formerStory';
 import type { Material } from '../../../scenario/links/shortLinks';
 import { formatShortLink, parseShortLink } from '../../../scenario/links/shortLinks';
 import { createStoredStore, PLAIN_TEXT } from '../../lib/storedStore';
@@ -15,5 +16,7 @@ export function markAsLatest({ kind, id }: Material): void {
   if (latestActivityStore.read() !== link) latestActivityStore.save(link);
 }
 
-export const readLatestActivity = (): Material | null =>
-  parseShortLink(latestActivityStore.read() ?? '');
+export function readLatestActivity(): Material | null {
+  const latest = parseShortLink(latestActivityStore.read() ?? '');
+  return latest && { ...latest, id: toCurrentLessonId(latest.id) };
+}

@@ -2,6 +2,7 @@
  * Stores the user's place in each lesson, with the answers of that attempt, most recent last.
  * Starting over resets a place. What outlasts that is in `catalog/achievements.ts`.
  */
+import { toCurrentLessonId } from '../../../lessons/formerStory';
 import type { QuestionResponse } from '../../../lessons/types';
 import { movedScenes } from './movedScenes.precomputed';
 import { createStoredStore } from '../../lib/storedStore';
@@ -94,6 +95,7 @@ export function parseLessonProgress(text: string | null): readonly LessonProgres
   return parsed
     .filter(isLessonProgress)
     .filter(({ at, tried }) => at > 0 || tried !== undefined)
+    .map((stored) => ({ ...stored, id: toCurrentLessonId(stored.id) }))
     .map((stored) => followMovedScenes(stored, findMovedScenes(stored.id, stored.of)));
 }
 

@@ -5,7 +5,7 @@ import { loadLessonCatalog } from '../../../lessons/lessonCatalog';
 import type { Lecture } from '../../../lessons/lectureSections';
 import { getLectureProgressId, LECTURES, loadExcerpt } from '../../../lessons/lectures';
 
-/** The scenes of each lesson in 0.3, under their current titles. */
+/** The scenes of each lesson in 0.3, and those of the former story, under their current titles. */
 const FORMER_TITLES: Readonly<Record<string, readonly string[]>> = formerSceneTitles;
 
 type TitlesByLesson = typeof FORMER_TITLES;

@@ -1,5 +1,6 @@
 /** What a lesson owns while it is the current mode: its page, its URL and its state. */
 import type { LoadedLesson } from '../../../../lessons';
+import { toCurrentUrl } from '../../../../lessons/formerStory';
 import { getSceneUrl } from '../../../lib/route';
 import type { App } from '../../../state/context/appContext';
 import type { LessonMode } from '../../../state/modes/modeTransitions';
@@ -32,7 +33,8 @@ export function enterLessonMode(
   mode.send({ type: 'openLesson', kind, page, url });
   router.show('learn');
   if (url !== null) {
-    const isSame = url === getSceneUrl(window.location.href);
+    const here = getSceneUrl(window.location.href);
+    const isSame = url === here || url === toCurrentUrl(here);
     const state = { ...(isSame && router.readEntry()), lesson: lesson.lesson.title };
     router.writeUrl(isSame ? 'replace' : 'push', url, state);
     // Homework begins with the student's ID, and its author may hand out what the address bar shows.

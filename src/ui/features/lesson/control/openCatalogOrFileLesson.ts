@@ -1,6 +1,7 @@
 /** Opens lessons from saved progress, the built-in catalog or a file. */
 import type { LoadedLesson } from '../../../../lessons';
 import { encodeLessonLink, loadBuiltInLesson, readLessonText } from '../../../../lessons';
+import { FORMER_STORY } from '../../../../lessons/formerStory';
 import type { Lecture } from '../../../../lessons/lectureSections';
 import { getLectureProgressId, loadLectureScenes } from '../../../../lessons/lectures';
 import type { Result } from '../../../../scenario/types';
@@ -13,7 +14,11 @@ import { showNotice } from '../../../state/stores/noticeStore';
 import { restartLesson } from './lessonController';
 import { setLessonLocation } from './lessonMode';
 import { loadForLearner } from './openLessonInstance';
-import { isBuiltInLesson, lessonProgressStore } from '../../../state/stores/lessonProgress';
+import {
+  findMovedScenes,
+  isBuiltInLesson,
+  lessonProgressStore,
+} from '../../../state/stores/lessonProgress';
 import { createStudentsCopy } from '../../../../lessons/studentsCopy';
 import type { Commit } from '../../../state/context/routerTypes';
 import { showLoadError } from '../../../state/persistence/openRuns';
@@ -30,14 +35,18 @@ async function loadAtSavedPosition(
   from: LoadError['from'] = 'link',
   isLecture = false,
 ): Promise<Commit> {
-  const entry = from === 'link' ? app.router.readEntry() : {};
+  const { href, hash } = window.location;
+  // A link to the former story counts that story's scenes.
+  const moves = hash.includes(FORMER_STORY) ? findMovedScenes(id)?.slice(0, -1) : undefined;
+  const entry = from === 'link' && !moves ? app.router.readEntry() : {};
   const isReturning = entry.lesson === loaded.lesson.title;
   const progress =
     entry.startsOver && !isReturning
       ? undefined
       : lessonProgressStore.getState().places.find((place) => place.id === id);
   const { length } = loaded.scenes;
-  const scene = from === 'link' ? findSceneNumber(window.location.href) : undefined;
+  const linked = from === 'link' ? findSceneNumber(href) : undefined;
+  const scene = linked && moves ? (moves[linked - 1] ?? length - 1) + 1 : linked;
   const at = (isReturning ? entry.at : undefined) ?? (scene && scene - 1);
   if (!isReturning && scene !== undefined && scene > length) {
     const problem = `The link is to scene ${scene}, but the lesson ends with scene ${length}.`;

@@ -4,6 +4,7 @@
  */
 import type { LoadedLesson } from '../../../../lessons';
 import { loadPracticeTemplate, readLessonLink, readLessonText } from '../../../../lessons';
+import { toCurrentLessonId, toCurrentUrl } from '../../../../lessons/formerStory';
 import { LECTURES } from '../../../../lessons/lectures';
 import { failWithProblem } from '../../../../scenario/validation/validationProblems';
 import type { Result } from '../../../../scenario/types';
@@ -122,8 +123,8 @@ export async function loadLessonRoute(app: App, route: LessonRoute, url: string)
   };
   switch (route.kind) {
     case 'lesson':
-      return loadById(app, 'lesson', route.id, builtInLessons, ({ id }) =>
-        loadCatalogLesson(app, id, url),
+      return loadById(app, 'lesson', toCurrentLessonId(route.id), builtInLessons, ({ id }) =>
+        loadCatalogLesson(app, id, toCurrentUrl(url)),
       );
     case 'lecture':
       return loadById(app, 'lecture', route.id, LECTURES, (one) => loadLecture(app, one, url));

@@ -24,7 +24,9 @@ it.each(lessons)('$id offers each model solution among other actions', async ({ 
   for (const loaded of lesson.scenes) {
     const { title, task } = loaded.scene;
     if (task === undefined || isPuzzle({ task })) continue;
-    expect(listTaskHints(task).length, title).toBeGreaterThan(1);
+    // A beat says what to do, so only the target can be wrong. Its one hint is the reply to that.
+    const isBeat = loaded.scene.show?.beat !== undefined;
+    expect(listTaskHints(task).length, title).toBeGreaterThan(isBeat ? 0 : 1);
     const dryRun = startSceneDryRun(loaded);
     while (dryRun.from === null && !dryRun.advance());
     const session = createSession(loaded.scenario, loaded.algorithm);
@@ -35,7 +37,9 @@ it.each(lessons)('$id offers each model solution among other actions', async ({ 
       );
     const solution = solutions.get(title)!;
     expect(
-      listCommands().some((one) => solution.every((step) => step.do !== one.do)),
+      isBeat
+        ? listCommands().length > 1
+        : listCommands().some((one) => solution.every((step) => step.do !== one.do)),
       title,
     ).toBe(true);
     for (const { atMs, origin: _, ...action } of solution) {

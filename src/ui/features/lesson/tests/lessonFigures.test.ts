@@ -52,8 +52,9 @@ it('draws only the messages in flight, and all of them, for an open question or 
       const title = `${id}: ${loaded.scene.title}`;
       const drawn = new Set(arrows.flatMap(({ sent }) => sent));
       expect.soft(drawn, title).toEqual(new Set(start.listInFlight()));
-      // A puzzle has a figure for its node buttons even before the first message.
-      const fates = isPuzzle(loaded.scene) && drawn.size === 0 ? [] : ['flying'];
+      // A puzzle has a figure for its node buttons even before the first message, and a beat always has one.
+      const fates =
+        (isPuzzle(loaded.scene) || loaded.scene.show?.beat) && drawn.size === 0 ? [] : ['flying'];
       expect.soft(new Set(arrows.map(({ fate }) => fate)), title).toEqual(new Set(fates));
       expect.soft(clocks, title).toEqual([]);
     }

@@ -1,14 +1,14 @@
-/** Checks that each scene of the ten-minute story shows what its text claims, and nothing that comes later. */
+/** Checks that each scene of the former story, which a lecture reuses, shows what its text claims, and nothing that comes later. */
 import { expect, it } from 'vitest';
 import { buildStageScene } from '../../../../drawing/buildScene';
 import { readNodeKnowledge } from '../../../../drawing/node-view/nodeKnowledge';
 import { createTestViewOptions } from '../../../../drawing/testing/fixtures';
 import { findFirstDifferenceUs } from '../../../../drawing/testing/nodeInputs';
 import { finishSceneDryRun } from '../../../../lessons';
+import { FORMER_STORY } from '../../../../lessons/formerStory';
 import { loadBuiltInLesson, loadLessonCatalog } from '../../../../lessons/lessonCatalog';
 import { playLessonSceneWithCommands } from '../../../../lessons/sceneCheckReport';
 import { getSceneSeenBy } from '../../../../lessons/sceneSteps';
-import { STORY } from '../../../../lessons/syllabus';
 import { loadScene } from '../../../../lessons/testing/loadTestLesson';
 import { getCountAt } from '../../../../lib/collections/immutableCounterArray';
 import { findScenarioLibraryEntry } from '../../../../scenario/library/scenarioLibrary';
@@ -21,7 +21,7 @@ import type { DatabaseState } from '../../../../workloads/payments/protocol/type
 import { readPanels } from '../../../../workloads/testing/readPanels';
 import { playLessonScene } from '../testing/playLessonScene';
 
-const { scenes } = await loadBuiltInLesson(STORY.lesson);
+const { scenes } = await loadBuiltInLesson(FORMER_STORY);
 const findScene = (title: string) => scenes.find(({ scene }) => scene.title === title)!;
 
 function openAt(title: string, moment: 'from' | 'until' = 'until'): Session {
