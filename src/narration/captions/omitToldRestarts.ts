@@ -4,10 +4,11 @@ import { findCommand } from '../steps/commandRows';
 import { describeEvent } from './stepCaptions';
 
 /** A general caption always tells the restart. A rule's caption does if it has `{{restarts}}`. */
-const tellsRestart = (run: RunView, event: number): boolean =>
-  run.trace.kind(event) === 'restart' &&
-  (run.algorithm.presentation.texts.en[describeEvent(run, event).key]?.includes('{{restarts}}') ??
-    true);
+function tellsRestart(run: RunView, event: number): boolean {
+  if (run.trace.kind(event) !== 'restart') return false;
+  const [{ key }, { en }] = [describeEvent(run, event), run.algorithm.presentation.texts];
+  return (en[key] ?? en[`${key}_other`])?.includes('{{restarts}}') ?? true;
+}
 
 /** Leaves out a `restart` command if the captions of the other events tell the restart of all its nodes. */
 export function omitToldRestarts(run: RunView, events: readonly number[]): readonly number[] {

@@ -15,6 +15,7 @@ import type { Session } from '../../session/types';
 import { ALL_MUTANTS } from './allMutants';
 import { BUG_EXAMPLES } from './bugExamples';
 import { PLACEHOLDER, fillTemplate } from '../../lib/textFormats';
+import { getSharedValues } from '../../narration/phraseFormat';
 
 const bugs = (await Promise.all(algorithmRegistry.map(({ id }) => loadBugs(id)))).flat();
 
@@ -29,7 +30,10 @@ function listCaptions(run: Session): string[] {
   return Array.from({ length: run.trace.length }, (_, event) => {
     const { key, values = {} } = describeStep(run.step(event), run);
     const template = run.algorithm.presentation.texts.en[key] ?? '';
-    return fillTemplate(template, values).replaceAll(PLACEHOLDER, '???');
+    return fillTemplate(template, { ...getSharedValues({}), ...values }).replaceAll(
+      PLACEHOLDER,
+      '???',
+    );
   });
 }
 

@@ -15,6 +15,7 @@ import type { MessageContext, State } from '../protocol/types';
 import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPresets';
 import { listSeeds } from '../../../lib/testing/testDepth';
 import { fillTemplate } from '../../../lib/textFormats';
+import { getSharedValues } from '../../../narration/phraseFormat';
 
 const base = { v: 2, algorithm: 'bully', nodes: 5, seed: '1' } as const;
 
@@ -145,7 +146,10 @@ describe('captions', () => {
       if (effect.do !== 'rule') continue;
       const phrase = presentation.sentences[effect.id]?.(step) ?? null;
       if (phrase === null) continue;
-      return fillTemplate(en[phrase.key] ?? phrase.key, phrase.values);
+      return fillTemplate(en[phrase.key] ?? phrase.key, {
+        ...getSharedValues(en),
+        ...phrase.values,
+      });
     }
     return null;
   }

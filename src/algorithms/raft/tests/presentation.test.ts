@@ -15,6 +15,7 @@ import { getAlgorithmPresets } from '../../../scenario/library/loadAlgorithmPres
 import { findLeaderWithQuorum } from '../protocol/effectiveLeader';
 import type { RaftState } from '../protocol/types';
 import { fillTemplate } from '../../../lib/textFormats';
+import { getSharedValues } from '../../../narration/phraseFormat';
 
 const { presentation } = algorithm;
 const texts = presentation.texts.en;
@@ -204,7 +205,7 @@ function renderCaption(phrase: TranslatablePhrase): string {
   const form = phrase.values?.['count'] === 1 ? 'one' : 'other';
   const text = texts[phrase.key] ?? texts[`${phrase.key}_${form}`];
   if (text === undefined) throw new Error(`No text for ${phrase.key}`);
-  const caption = fillTemplate(text, phrase.values);
+  const caption = fillTemplate(text, { ...getSharedValues({}), ...phrase.values });
   if (caption.includes('{{')) throw new Error(`${phrase.key} lacks a value: ${caption}`);
   return caption;
 }
