@@ -51,8 +51,8 @@ export function RunToolbar(): ReactNode {
       <span className="title-row__gap">
         <StoryLink />
       </span>
-      {isOffered && <div className="title-row__narrow">{renderButton('whatIf')}</div>}
       <BackToLessonButton />
+      {isOffered && <div className="title-row__narrow">{renderButton('whatIf')}</div>}
       <div className="title-row__wide">
         <div className="title-row__tools">
           {canExplore && renderButton('whatIf')}
