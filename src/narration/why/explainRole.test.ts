@@ -362,7 +362,9 @@ const copyNode = (run: Session, id: NodeId): NodeView => {
 function checkAnswer(run: Session, id: NodeId, isOwnView: boolean) {
   const { event: now } = run.playhead;
   const answer = explainRole(run, id, isOwnView)!;
-  const [, role = '', cause] = /^(.*?\.)(?: (.*))?$/.exec(answer.text)!;
+  const [, role = '', cause, race] = /^(.*?\.)(?: (.*?))?( Its timeout was .*)?$/.exec(
+    answer.text,
+  )!;
   const event = answer.event ?? 0;
   const [was, became] = [event, event + 1].map((at) => (run.seekEvent(at), copyNode(run, id)));
   const step = run.step(event);
@@ -388,6 +390,25 @@ function checkAnswer(run: Session, id: NodeId, isOwnView: boolean) {
   };
   check(ROLES, role);
   if (cause !== undefined) check(CAUSES, cause);
+  if (race !== undefined) {
+    run.seekEvent(event);
+    const timers = run.world.candidates.flatMap((node) =>
+      run.world
+        .node(node)
+        .timers.filter(
+          ({ name }) => name === step.event.timer!.name && !run.world.node(node).paused,
+        )
+        .map((timer) => ({ ...timer, node })),
+    );
+    const own = timers.find(({ node }) => node === id)!;
+    const left = timers.filter((one) => one !== own).map(({ dueUs }) => dueUs - step.event.us);
+    const told = race.match(/\d+/g)!.map(Number);
+    const all = [own.dueUs - own.setUs, ...left.sort((a, b) => a - b)];
+    const expected = all.slice(0, race.includes('at least') ? 2 : undefined);
+    expect(told, race).toEqual(expected.map((us) => Math.round(us / 1000)));
+    expect(isOwnView).toBe(false);
+    run.seekEvent(now);
+  }
   expect(answer.text).not.toContain('{{');
   expect(event).toBeLessThan(now);
   if (isOwnView && answer.event !== null) expect(step.node, answer.text).toBe(id);
@@ -616,4 +637,14 @@ it.each(await loadAllAlgorithmVariants())('gives each node of $name a cause', as
   run.seekUs(5 * getSettleUs(run));
   for (const id of run.world.candidates)
     expect(explainRole(run, id)!.text).toMatch(/^[^{.]+\. [^{]+\.$/);
+});
+
+it.each([
+  [5, /, and the others had \d+, \d+, \d+ and \d+ ms left\.$/],
+  [7, /, and the others had at least \d+ ms left\.$/],
+])('says why the first of %i Raft nodes timed out before the others', async (nodes, expected) => {
+  const run = await openAt({ algorithm: 'raft', nodes, ...startup }, 400);
+  const first = run.facts.find((one) => one.fact === 'attempt')!;
+  run.seekEvent(first.event + 1);
+  expect(checkAnswer(run, first.node, false).text).toMatch(expected);
 });

@@ -4,6 +4,7 @@ import { formatNode } from '../../lib/nodeNames';
 import { getClusterStatus } from '../../measure/clusterStatus';
 import type { RunView } from '../../session/types';
 import { getRunHistory } from '../runHistoryIndex';
+import { compareTimeouts } from './compareTimeouts';
 import { findMissedNews, findMissingMajority, findStoppage } from './faultCauses';
 import type { Cause } from './stepCauses';
 import { explainChange, findLoss, getLeaderWord, isCandidacy } from './stepCauses';
@@ -57,7 +58,11 @@ function findAnswer(
 
 /** With `isOwnView`, it tells only what the node knows. Returns null for an actor without a role, such as a bank. */
 export function explainRole(run: RunView, id: NodeId, isOwnView = false): Cause | null {
+  const isCandidate = isCandidacy(run, run.world.node(id).role);
   const [role, cause] = findAnswer(run, run.world.node(id), isOwnView);
-  const text = `${formatNode(id, 'Node')} ${role}. ${cause?.text ?? ''}`.trim();
-  return role === '' ? null : { text, event: cause?.event ?? null };
+  const event = cause?.event ?? null;
+  const isOwnStep = event !== null && run.trace.event(event).actor === id;
+  const race = isCandidate && isOwnStep && !isOwnView ? compareTimeouts(run, event) : '';
+  const text = `${formatNode(id, 'Node')} ${role}. ${cause?.text ?? ''} ${race}`.trim();
+  return role === '' ? null : { text, event };
 }
