@@ -223,7 +223,7 @@ describe('groups', () => {
     const [side] = (commands[0] as Command & { do: 'partition' }).groups;
     expect(side).toContain(`n${nodes}`);
     expect(2 * side!.length).toBeLessThan(nodes);
-    expect(faults[0]!.text).toBe('2 nodes with the leader are cut off');
+    expect(faults[0]!.text).toBe('2 nodes (including the leader) are cut off');
   });
 
   it('restart together with the nodes that were added to them', async () => {

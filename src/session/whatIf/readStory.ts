@@ -52,7 +52,7 @@ function describeByRole(command: Command, outlook: Outlook, sent: StoryCommand['
     }
     if (ids.length === 1) return special ? `the ${special}` : first;
     if (world.candidates.every((id) => ids.includes(id))) return 'all nodes';
-    return `${ids.length} nodes${special ? ` with the ${special}` : ''}`;
+    return `${ids.length} nodes${special ? ` (including the ${special})` : ''}`;
   };
   const type = sent && { message: `${sent.type} message` };
   if (command.do !== 'partition' || command.groups.length > 2)

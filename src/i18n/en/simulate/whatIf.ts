@@ -1,7 +1,7 @@
 /** Texts for the "What if?" panel and for the banner on a run that has a bug switched on. */
 export const whatIfTexts = {
   'whatIf.title': 'What if?',
-  'whatIf.noFault': 'No fault yet: only the first election.',
+  'whatIf.noFault': 'The original run has no fault yet.',
   'whatIf.faults_one': 'The same fault:',
   'whatIf.faults_other': 'The same faults:',
   'whatIf.then': ', then ',
