@@ -15,7 +15,10 @@ import type { ClickerAction } from '../../features/present/clickerKeys';
 import { describeMessageCount } from '../../features/present/describeMessageCount';
 import { forgetPlace, rememberPlace } from '../../features/present/lecturePlace';
 import { setPresenting } from '../../features/present/presentationGuide';
-import { runPresenterFaultAction } from '../../features/present/presenterFaultActions';
+import {
+  listPresenterActions,
+  runPresenterFaultAction,
+} from '../../features/present/presenterFaultActions';
 import {
   restorePresentation,
   savePresentationOnPageHide,
@@ -170,7 +173,7 @@ it('returns from a look at an earlier moment with Backspace, which otherwise goe
   expect(getLessonStore(tab.app).getState().active!.at).toBe(at - 2);
 });
 
-it('closes What if? or the answer about a node with Backspace, and keeps its place', async () => {
+it('closes What if?, the details, a message or the answer about a node with Backspace, and keeps its place', async () => {
   const tab = await presentScene('No reply means victory');
   const { app } = tab;
   const getPlace = () => [getLessonStore(app).getState().active!.at, app.session.playhead];
@@ -178,6 +181,12 @@ it('closes What if? or the answer about a node with Backspace, and keeps its pla
   pageStore.setState({ dialog: 'whatIf' });
   await press(tab, 'return');
   expect([pageStore.getState().dialog, getPlace()]).toEqual([null, place]);
+  app.stores.view.setState({ panel: 'steps' });
+  await press(tab, 'return');
+  expect([app.stores.view.getState().panel, getPlace()]).toEqual([null, place]);
+  app.stores.selection.setState({ message: 0 });
+  await press(tab, 'return');
+  expect([app.stores.selection.getState().message, getPlace()]).toEqual([null, place]);
   askAboutN2(app);
   await press(tab, 'return');
   expect([getAskedNode(app), getPlace()]).toEqual([null, place]);
@@ -315,4 +324,16 @@ it('reaches each step between two scenes with the step buttons, and skips them w
   expect(await walk(stepBack, 3)).toEqual([forward[1], forward[0], start]);
   await perform(tab, (app) => goToLessonScene(app, at));
   expect(await walk((app) => runClickerAction(app, 'on'), 2)).toEqual(forward.slice(-2));
+});
+
+it('offers Resume in place of Send a write while a node is paused', async () => {
+  const tab = await openTab('#scenario=raft/split-vote');
+  setPresenting(true);
+  const listOffers = () => listPresenterActions(getActiveApp(tab.app)).map(({ id }) => id);
+  expect(listOffers()).toEqual(['write', 'crash', 'cut', 'heal']);
+  await perform(tab, ({ controls }) => controls.act({ do: 'pause', node: 'n2' }));
+  expect(listOffers()).toEqual(['resume', 'crash', 'cut', 'heal']);
+  await perform(tab, (app) => runPresenterFaultAction(app, 'resume'));
+  expect(getActiveApp(tab.app).session.world.node('n2').paused).toBe(false);
+  expect(listOffers()).toContain('write');
 });

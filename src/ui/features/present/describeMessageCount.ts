@@ -19,7 +19,7 @@ interface MessageCount {
   readonly since: string;
 }
 
-const NAMED_CAUSES = ['crash', 'restart', 'pause', 'partition', 'heal', 'drop'] as const;
+const NAMED_CAUSES = ['crash', 'restart', 'pause', 'resume', 'partition', 'heal', 'drop'] as const;
 const MAX_NAMED_NODES = 2;
 
 function describeStart(run: RunView, election: MeasuredElection): string {

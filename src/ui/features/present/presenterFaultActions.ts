@@ -1,8 +1,8 @@
 /**
- * One-click fault actions for presenters: send a write, crash the leader, partition the network and heal it.
+ * One-click fault actions for presenters: resume a node, send a write, crash the leader, partition the network and heal it.
  */
 import type { LucideIcon } from 'lucide-react';
-import { Bandage, PowerOff, Scissors, Send } from 'lucide-react';
+import { Bandage, Play, PowerOff, Scissors, Send } from 'lucide-react';
 import type { CommandAction } from '../../../engine/protocol';
 import { getReplication } from '../../../session/logs/logGrid';
 import type { RunView } from '../../../session/types';
@@ -15,7 +15,7 @@ import { hasCutLinksOrBlockedMessages, getQuickAction } from '../../state/player
 import { canBranch } from '../../state/actions/branchActions';
 import { getLessonStore } from '../../state/stores/lessonStore';
 
-export type PresenterFaultActionId = 'write' | 'crash' | 'cut' | 'heal';
+export type PresenterFaultActionId = 'resume' | 'write' | 'crash' | 'cut' | 'heal';
 
 export interface PresenterFaultAction {
   readonly id: PresenterFaultActionId;
@@ -28,7 +28,16 @@ export interface PresenterFaultAction {
 
 const crash = getQuickAction('crash');
 
+export const findPausedNode = ({ world }: RunView): string | undefined =>
+  world.ids.find((id) => world.node(id).paused);
+
 export const PRESENTER_FAULT_ACTIONS: readonly PresenterFaultAction[] = [
+  {
+    id: 'resume',
+    icon: Play,
+    getCommand: (run) => getQuickAction('resume').createCommand(run, findPausedNode(run)!),
+    unavailableKey: '',
+  },
   {
     id: 'write',
     icon: Send,
@@ -58,11 +67,14 @@ export const PRESENTER_FAULT_ACTIONS: readonly PresenterFaultAction[] = [
   },
 ];
 
-/** Only some algorithms take writes, so compared ones get none. */
-export const listPresenterActions = (app: App): readonly PresenterFaultAction[] =>
-  PRESENTER_FAULT_ACTIONS.filter(
-    ({ id }) => id !== 'write' || (getReplication(app.session.algorithm) && !getComparison(app)),
+/** Compared clusters differ in both, so they get neither a write nor Resume. The bar has room for only one of these. */
+export function listPresenterActions(app: App): readonly PresenterFaultAction[] {
+  const { session } = app;
+  const extra = findPausedNode(session) ? 'resume' : getReplication(session.algorithm) && 'write';
+  return PRESENTER_FAULT_ACTIONS.filter(
+    ({ id }) => !['resume', 'write'].includes(id) || (id === extra && !getComparison(app)),
   );
+}
 
 /**
  * Partitions the cluster with the leader in the largest possible minority, so that the majority

@@ -5,6 +5,7 @@ import { getActiveApp } from '../../state/context/currentMode';
 import { getAskedNode, returnFromStep, whyStore } from '../why/whyStore';
 import { setSeenBy } from '../../state/context/seenBy';
 import { pageStore } from '../../state/stores/globalUiStore';
+import { getLessonStore } from '../../state/stores/lessonStore';
 import { selectNode } from '../../state/stores/selectionStore';
 import type { ClickerAction } from './clickerKeys';
 import { returnFromSeek } from './lecturePlace';
@@ -20,13 +21,21 @@ function dismissSelectedNode({ session, stores }: App): void {
 
 /** One press ends them all. Returns false if there was none. */
 function endDetours(app: App): boolean {
+  const { view, selection } = app.stores;
   const hasPanel = pageStore.getState().dialog === 'whatIf';
+  // The details cover a scene's text, but a run may well be presented beside them.
+  const isLecture = getLessonStore(app).getState().active !== null;
+  const hasDetails = isLecture && view.getState().panel !== null;
+  const hasCard = selection.getState().message !== null;
   const hasAnswer = returnFromStep(app) || getAskedNode(app) !== null;
   if (hasPanel) pageStore.setState({ dialog: null });
+  if (hasDetails) view.setState({ panel: null });
+  if (hasCard) selectNode(selection, null);
   if (hasAnswer) setSeenBy(app, undefined);
   whyStore.setState({ question: null });
   dismissSelectedNode(app);
-  return returnFromBranch(app) || returnFromSeek() || hasPanel || hasAnswer;
+  const hasClosed = hasPanel || hasDetails || hasCard || hasAnswer;
+  return returnFromBranch(app) || returnFromSeek() || hasClosed;
 }
 
 export function runClickerAction(app: App, click: ClickerAction): void {

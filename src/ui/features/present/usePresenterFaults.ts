@@ -1,16 +1,18 @@
-/** The actions that the presentation's bar offers: Send a write, Crash leader, and either Partition or Heal. */
+/** The actions that the presentation's bar offers: Resume or Send a write, Crash leader, and either Partition or Heal. */
 import type { LucideIcon } from 'lucide-react';
 import { useTranslation } from 'react-i18next';
 import { useStore } from 'zustand';
 import { useApp, useSessionTick } from '../../state/context/appContext';
 import { hasCutLinksOrBlockedMessages } from '../../state/player/quickNodeActions';
 import {
+  findPausedNode,
   getPresenterActionBlockReason,
   listPresenterActions,
   runPresenterFaultAction,
 } from './presenterFaultActions';
 
 const LABEL_KEYS = {
+  resume: 'way.resume',
   write: 'write.send',
   crash: 'faults.crash',
   cut: 'faults.partition',
@@ -36,7 +38,7 @@ export function usePresenterFaults(): readonly OfferedFault[] {
     .map((action) => {
       const reason = getPresenterActionBlockReason(app, action);
       return {
-        label: t(LABEL_KEYS[action.id]),
+        label: t(LABEL_KEYS[action.id], { node: findPausedNode(app.session) }),
         icon: action.icon,
         disabledReason: reason === null ? null : t(reason),
         run: () => void runPresenterFaultAction(app, action.id),
