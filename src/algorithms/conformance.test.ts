@@ -28,6 +28,7 @@ import {
 } from './testing/conformanceRuns';
 import { getAlgorithmPresets } from '../scenario/library/loadAlgorithmPresets';
 import { PLACEHOLDER } from '../lib/textFormats';
+import { getSharedValues } from '../narration/phraseFormat';
 
 describe.each(allAlgorithmVariants.map((one) => [one.name, one] as const))('%s', (_, one) => {
   const { algorithm } = one;
@@ -176,8 +177,9 @@ describe.each(allAlgorithmVariants.map((one) => [one.name, one] as const))('%s',
           expect(texts[`${phrase.key}_one`], phrase.key).toBeTypeOf('string');
         }
         expect(text, phrase.key).toBeTypeOf('string');
+        const values = { ...getSharedValues(texts), ...phrase.values };
         for (const [, name] of (text ?? '').matchAll(PLACEHOLDER)) {
-          expect(phrase.values?.[name as string], `${phrase.key} needs ${name}`).toBeDefined();
+          expect(values[name as string], `${phrase.key} needs ${name}`).toBeDefined();
         }
       }
     });
