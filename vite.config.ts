@@ -130,7 +130,7 @@ const CHUNK_GROUPS = [
  */
 const LATER_CHUNKS = [
   /(Banner|BranchBar|Card|Dialog|DialogHost|EditorDock|Menu|QuizPanel|ScenarioName|Toolbar|Views)-/,
-  /((Code|Grading|Notes|Teach)Page|Moodle|Policy|PythonLoader|ScormPlayer|Setup)-/,
+  /((Code|Comparison|Grading|Notes|Teach)Page|Moodle|Policy|PythonLoader|ScormPlayer|Setup)-/,
 ];
 
 /** A timeout only ends a test that hangs. A busy machine must never reach it. */
