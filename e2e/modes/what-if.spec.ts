@@ -60,13 +60,14 @@ test(
   },
 );
 
-test('a phone offers What if? after a fault, and in a lecture', FULL, async ({ page }) => {
+test('a phone offers What if? beside the faults, and in a lecture', FULL, async ({ page }) => {
   const conclave = new ConclavePage(page);
   await page.setViewportSize({ width: 390, height: 660 });
   await conclave.open();
   await expect(conclave.button('What if?')).toHaveCount(0);
   await conclave.button('Crash leader').click();
-  await conclave.button('What if?').click();
+  await conclave.button('More faults').click();
+  await conclave.menuItem('What if?').click();
   await conclave.button('Majority down').click();
   await expect(page.getByRole('status').filter({ hasText: 'Original: ' })).toContainText(
     'Majority down: No working leader',

@@ -19,10 +19,6 @@ export function RunToolbar(): ReactNode {
   const { t } = useTranslation();
   const dialog = useStore(pageStore, (state) => state.dialog);
   const canExplore = useCanExplore();
-  const { session, stores } = useApp();
-  // On a narrow page, What if? appears with the first fault, unless a name needs the room.
-  const hasFault = useStore(stores.player, () => session.commands.length > 0);
-  const isOffered = canExplore && hasFault && session.scenario.name === undefined;
   const renderButton = (
     action: 'scenarios' | 'setup' | 'whatIf' | 'slides' | 'present',
   ): ReactNode => (
@@ -52,7 +48,6 @@ export function RunToolbar(): ReactNode {
         <StoryLink />
       </span>
       <BackToLessonButton />
-      {isOffered && <div className="title-row__narrow">{renderButton('whatIf')}</div>}
       <div className="title-row__wide">
         <div className="title-row__tools">
           {canExplore && renderButton('whatIf')}
