@@ -63,9 +63,9 @@ function countLines({ title, say, ask, task, rules = [] }: LessonScene): number 
 /** Returns the scenes with the most text for each layout of the panel, the caption and the picture. */
 function findFullestScenes(screen: LessonScreen): readonly BuiltInScene[] {
   const fullest = new Map<string, { readonly size: number; readonly played: BuiltInScene }>();
-  // Comparisons and puzzles have layouts of their own, and a text-only scene has no picture.
+  // Comparisons, puzzles and beats have layouts of their own, and a text-only scene has no picture.
   for (const played of allScenes.filter(
-    ({ beside, scene }) => !beside && !isPuzzle(scene) && !scene.textOnly,
+    ({ beside, scene }) => !beside && !isPuzzle(scene) && !scene.show?.beat && !scene.textOnly,
   )) {
     const { scene, scenario, algorithm, moments } = played;
     const { layout, card, centerText } = algorithm.presentation;
