@@ -3,6 +3,7 @@
  * after their questions are answered. `lessonPictures.test.ts` checks the picture of every scene.
  */
 import type { Page } from 'playwright/test';
+import { FORMER_STORY } from '../../src/lessons/formerStory';
 import { loadLessonCatalog } from '../../src/lessons/lessonCatalog';
 import { isPuzzle } from '../../src/lessons/taskActionKinds';
 import type { LessonScene } from '../../src/lessons/types';
@@ -30,7 +31,8 @@ type BuiltInScene = PlayedScene & { readonly lessonId: string };
 
 const allScenes: BuiltInScene[] = [];
 test.beforeAll(async () => {
-  for (const { id, load } of await loadLessonCatalog())
+  // The link of the former story opens the new one.
+  for (const { id, load } of (await loadLessonCatalog()).filter((one) => one.id !== FORMER_STORY))
     allScenes.push(
       ...(await load()).scenes.map((one, at, all) => ({
         ...playLessonScene(one, at, all),
