@@ -192,6 +192,7 @@ const createSiteConfig = (scorm = createScormPlugins()): ViteUserConfig => ({
     sequence: { sequencer: SlowestFirstSequencer },
     testTimeout: HANG_MS,
     hookTimeout: HANG_MS,
+    expect: { poll: { timeout: 60_000 } },
     tags: [{ name: 'full', description: 'Run by `npm run test:full` instead of `npm test`.' }],
     coverage: {
       provider: 'v8',
